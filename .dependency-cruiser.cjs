@@ -1,4 +1,4 @@
-/** The layers of `electron/`, from the top. Imports run only downwards. The entry files stand above all of them. */
+/** The layers of `electron/`, from top to bottom. Imports may only point downwards. The entry files are above all layers. */
 const layers = [
   'tools',
   'hosts',
@@ -20,8 +20,8 @@ const forHosts = [
 ]
 
 /**
- * Within that order, each folder or entry file names the others that it may import. All of them may import `shared/`, which
- * imports nothing else. Tests may import what they need, and nothing imports a test.
+ * Within that order, each folder or entry file lists the folders it may import. All of them may import `shared/`, which
+ * imports nothing else. Tests may import anything, and nothing may import a test.
  */
 const mayImport = {
   'electron/platform': [],
@@ -33,7 +33,7 @@ const mayImport = {
   'electron/data/replica': ['electron/cluster/etcd', 'electron/data/keyspace'],
   'electron/data/warehouse': ['electron/cluster/etcd', 'electron/data'],
   'electron/checks/audit': ['electron/cluster/etcd', 'electron/data/keyspace'],
-  // The report check reads the reports to compare them, but uses none of their arithmetic.
+  // The report check reads the reports to compare results, but reuses none of their calculations.
   'electron/checks/report-check': [
     'electron/cluster/etcd',
     'electron/data/keyspace',
@@ -91,7 +91,7 @@ const mayImport = {
     'electron/services',
     'electron/terminal',
   ],
-  // It parses the command line, which includes the flags for reaching the cluster.
+  // The launcher parses the command line, including the cluster connection flags.
   'electron/hosts/launch': [
     'electron/application/startup',
     'electron/application/web/serving',
@@ -119,7 +119,7 @@ const mayImport = {
     'electron/hosts/launch/flags.ts',
   ],
   'electron/preload.ts': [],
-  // The tools test, measure and package the product, with the Electron that `npm start` runs.
+  // The tools test, measure and package the product using the same Electron as `npm start`.
   'electron/tools': ['electron/', 'resources/start'],
   'electron/tools/packaging': [
     'electron/cluster/data-folder',
@@ -131,7 +131,7 @@ const mayImport = {
   'renderer/seat-plan': [],
   'renderer/stores': ['renderer/seat-plan', 'renderer/transport'],
   'renderer/seat-map': ['renderer/seat-plan', 'renderer/stores', 'renderer/ui'],
-  // `renderer/sale` draws nothing, so it imports only texts and date formats from `ui`.
+  // `renderer/sale` renders nothing, so it imports only text and date formatting from `ui`.
   'renderer/sale': [
     'renderer/seat-plan',
     'renderer/stores',
@@ -142,7 +142,7 @@ const mayImport = {
   'renderer/declared': ['renderer/stores', 'renderer/ui'],
   'renderer/features': [
     'renderer/declared',
-    // Only a feature's `gallery.ts` does; a rule below checks that.
+    // Only a feature's `gallery.ts` may import this, which a rule below enforces.
     'renderer/gallery',
     'renderer/sale',
     'renderer/seat-map',
@@ -173,8 +173,8 @@ const mayImport = {
 }
 
 /**
- * The order of `electron/services` and of `renderer/features`, from the bottom up. A capability imports only those
- * before it. For what it needs from above, a service offers a subscription, and a feature a slot.
+ * The order of capabilities in `electron/services` and `renderer/features`, lowest first. A capability may import only
+ * those listed before it. To invert a dependency, a service offers a subscription and a feature offers a slot.
  */
 const capabilityOrder = {
   'electron/services': [
@@ -196,13 +196,13 @@ const capabilityOrder = {
   ],
 }
 
-/** Packages that only the listed parts may import. */
+/** Packages that only the listed modules may import. */
 const packageHomes = {
   electron: ['electron/main.ts', 'electron/preload.ts', 'electron/hosts/desktop'],
-  // Benches compare our client with plain etcd3. The chaos test uses it for its independent watch and for faults that
-  // administer the cluster. Tests create etcd users, which the application never does.
+  // Benchmarks compare our client with plain etcd3. The chaos test uses it for its independent watch and for faults that
+  // need admin calls. Tests use it to create etcd users, which the application never does.
   etcd3: ['electron/cluster/etcd', 'electron/tools/bench', 'electron/tools/chaos', 'electron/tools/testing'],
-  // A bench duplicates sales until its reporting copy has millions of tickets. The store has no such operation.
+  // One benchmark duplicates sales until its reporting database holds millions of tickets. The store has no API for that.
   '@duckdb': ['electron/data/warehouse', 'electron/tools/bench'],
   koffi: ['electron/platform/os/windows', 'electron/tools/testing'],
   ws: [
@@ -221,7 +221,7 @@ const packageHomes = {
 }
 
 const test = '\\.test\\.tsx?$'
-/** Returns a pattern that matches everything in a folder, or one file. */
+/** Returns a pattern that matches either everything in a folder or a single file. */
 const pattern = path => `^${path.replaceAll('.', '\\.')}${/(\.tsx?|\/)$/.test(path) ? '' : '/'}`
 
 const downwards = layers.slice(1).map((layer, n) => ({
@@ -243,7 +243,10 @@ const rows = Object.entries(mayImport).map(([layer, allowed]) => ({
   },
 }))
 
-/** A service's `index.ts` says what others may use. A feature's is in the first script, so it must not hand out screens. */
+/**
+ * A service's `index.ts` is its public API. A feature's `index.ts` is part of the initial bundle, so it must not export
+ * screens.
+ */
 const entryPoints = { 'electron/services': 'index\\.ts$', 'renderer/features': '' }
 
 const capabilityRules = Object.entries(capabilityOrder).flatMap(([home, names]) => [

@@ -3,9 +3,9 @@ import type { Configuration } from 'electron-builder'
 import { applicationId } from './electron/platform/installation'
 
 /**
- * The desktop application, as `npm run package` has it packed (electron/tools/packaging/desktop.ts). The page and the main
- * process are bundled, so only what the main process loads at run time is packed beside them: package.json's
- * `dependencies`.
+ * Packaging settings for the desktop application, used by `npm run package` (electron/tools/packaging/desktop.ts). The
+ * page and the main process are bundled, so the only other files packed are those that the main process loads at run
+ * time: the `dependencies` in package.json.
  */
 const configuration: Configuration = {
   appId: applicationId,
@@ -16,9 +16,9 @@ const configuration: Configuration = {
     'out/preload/**/*',
     'out/renderer/**/*',
     '!**/*.{map,ts,mts,cts}',
-    // Its bundles for browsers.
+    // The protobufjs browser bundles.
     '!node_modules/protobufjs/dist/**',
-    // Papers are drawn with the files named wght-normal only.
+    // Printed documents use only the wght-normal font files.
     '!node_modules/@fontsource-variable/*/files/*-{italic,opsz-normal,standard-normal,wdth-normal}.woff2',
   ],
   // The operating system loads native libraries and the icon, and cannot read them from an archive.
@@ -30,11 +30,11 @@ const configuration: Configuration = {
     'node_modules/@koromix/**/*',
     'node_modules/koffi/**/*',
   ],
-  // Nothing is compiled for Electron: the native libraries are built on Node-API, which Electron shares.
+  // Nothing needs rebuilding for Electron, because the native libraries use Node-API, which Electron supports.
   npmRebuild: false,
   publish: null,
   electronFuses: {
-    // The supervisor of the embedded etcd is this same program run as Node: it has to outlive a killed application.
+    // The embedded etcd's supervisor is this same executable run as Node, because it has to outlive a killed application.
     runAsNode: true,
     enableCookieEncryption: true,
     enableNodeOptionsEnvironmentVariable: false,
@@ -42,13 +42,14 @@ const configuration: Configuration = {
     enableEmbeddedAsarIntegrityValidation: true,
     onlyLoadAppFromAsar: true,
     grantFileProtocolExtraPrivileges: false,
-    // Setting fuses breaks the program's signature, and a Mac with Apple's processor runs nothing without one.
+    // Setting fuses invalidates the executable's signature, and Apple silicon Macs refuse to run unsigned code.
     resetAdHocDarwinSignature: true,
   },
-  // The .deb and the .tar.gz take this folder in.
+  // The .deb and the .tar.gz are built from this folder.
   linux: { target: 'dir', executableName: 'ticketcd-box-office' },
   win: { target: 'nsis', icon: 'icon.ico' },
-  // The firewall rule and the start at boot need an administrator, and belong to a path that only an administrator can change.
+  // The firewall rule and start-at-boot need administrator rights, and must point to a path that only an administrator
+  // can change.
   nsis: {
     oneClick: false,
     perMachine: true,

@@ -10,7 +10,7 @@ import { wholeLanguages } from './resources/build/whole-languages.mjs'
 
 const root = import.meta.dirname
 
-/** What the build, `npm run dev` and the gallery's tests have in common. */
+/** Configuration shared by the build, `npm run dev` and the gallery tests. */
 export const pageConfig = () => ({ root: resolve(root, 'renderer'), plugins: [react(), tailwindcss()] })
 
 const page = pageConfig()
@@ -18,12 +18,13 @@ const page = pageConfig()
 export default defineConfig({
   main: {
     plugins: [leanHttp()],
-    // electron-vite copies no file from this folder. The default is resources/, whose icon the packages need.
+    // electron-vite never copies files from this folder. It defaults to resources/, which contains an icon that the
+    // packages need.
     publicDir: 'out/unused',
     // fflate's build for Node declares `require`, which collides with the one that electron-vite adds to a chunk.
     resolve: { alias: [{ find: /^fflate$/, replacement: 'fflate/browser' }] },
     build: {
-      // electron-vite aims at Electron's own Node; the browser host and the tests run on Node 20 too.
+      // electron-vite targets Electron's own Node version, but the browser host and the tests also run on Node 20.
       target: 'node20.19',
       rollupOptions: {
         input: {

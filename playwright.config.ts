@@ -1,12 +1,12 @@
 import { defineConfig } from '@playwright/test'
 import { type HostKind, outsideHost, outsideTier } from './e2e/hosts'
 
-// No test serves phones, guests or programs beyond this computer.
+// Tests serve phones, customers and API clients on loopback only.
 process.env.TICKETCD_SERVE_AT = '127.0.0.1'
 
 const gallery = '**/looks/*.spec.ts'
 
-/** The scripts of `npm test` and `npm run test:long` name their tier, and the host that runs most of it. */
+/** The `npm test` and `npm run test:long` scripts set the tier, and the host that runs most of it. */
 const { TICKETCD_TIER: tier, TICKETCD_FIRST_HOST: firstHost } = process.env
 
 const isSecond = (host: HostKind) => (firstHost ?? host) !== host
@@ -18,14 +18,15 @@ const inHost = (name: string, host: HostKind) => ({
   metadata: { host },
 })
 
-/** The same specs in both hosts. Each worker has its own till and its own embedded cluster. */
+/** The same specs run in both hosts. Each worker has its own till and embedded cluster. */
 export default defineConfig({
   testDir: './e2e',
   testMatch: '**/*.spec.ts',
   outputDir: './test-results',
-  // A worker keeps one processor busy, except while it waits for a lease or a deadline. The third uses that time.
+  // A worker keeps one processor busy, except while waiting for a lease or a deadline. A third worker uses that idle
+  // time.
   workers: 3,
-  // A test that passes waits for neither limit, so both are wide enough for a busy computer.
+  // A passing test never waits for either timeout, so both are generous enough for a busy computer.
   timeout: 180_000,
   expect: {
     timeout: 30_000,
@@ -33,14 +34,15 @@ export default defineConfig({
       // Each platform renders text differently, so each has its own screenshots, if any were recorded there.
       pathTemplate: '{testDir}/looks/{platform}/{arg}{ext}',
       animations: 'disabled',
-      // A figure that updates every second covers 0.04 % of a window; a button four pixels taller changes 1 % or more.
+      // A figure that updates every second covers 0.04% of a window, whereas making a button four pixels taller changes
+      // 1% or more.
       maxDiffPixelRatio: 0.005,
     },
   },
   forbidOnly: process.env.CI !== undefined,
   reporter: 'list',
   projects: [
-    // The gallery needs no host. It is the longest file, so it begins first.
+    // The gallery needs no host. It is the slowest file, so it starts first.
     { name: 'gallery', testMatch: gallery, grepInvert: outsideTier(tier) },
     inHost('desktop', 'desktop'),
     inHost('browser-host', 'browser'),

@@ -12,24 +12,24 @@ import { type CounterPage, openCounter } from './pages/counter-page'
 import { SignInPage } from './pages/sign-in-page'
 
 interface TestFixtures {
-  /** Starts a further till; it ends with the test. */
+  /** Starts an extra till, which stops when the test ends. */
   startTill(options: TillDriverOptions): Promise<TillDriver>
   /** A window of the worker's till with the demo's cashier signed in. */
   counter: CounterPage
-  /** Closes the test's windows after it. A window whose till has ended would go on calling it for the rest of the run. */
+  /** Closes the test's windows afterwards. A window whose till has stopped would keep calling it for the rest of the run. */
   closedWindows: undefined
 }
 
 interface WorkerFixtures {
   /** The browser that shows the browser host's pages; undefined on the desktop. */
   engine: Browser | undefined
-  /** Starts a till in the project's host. The caller ends it. */
+  /** Starts a till in the project's host. The caller must stop it. */
   launch(options: TillDriverOptions & { dataDir: string }): Promise<TillDriver>
-  /** The nodes of `till`. A spec that needs more says `test.use({ nodes: 3 })`, and gets a worker of its own. */
+  /** The number of nodes for `till`. A spec that needs more calls `test.use({ nodes: 3 })` and gets its own worker. */
   nodes: 1 | 3
-  /** A till with the demo venue on an embedded cluster of its own, shared by the specs of a worker. */
+  /** A till with the demo venue on its own embedded cluster, shared by all specs in a worker. */
   till: TillDriver
-  /** The demo venue on one node, for the specs that need a venue of their own. */
+  /** The demo venue on one node, for specs that need their own venue. */
   demoFolder: FilledFolder
 }
 
@@ -42,7 +42,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     async ({}, use, { project }) => {
       const isBrowser = project.metadata.host === 'browser'
       const engine = isBrowser ? await launchLightBrowser() : undefined
-      // Each worker has a display of its own, and with it its own focus and clipboard.
+      // Each worker has its own display, and therefore its own focus and clipboard.
       const display = isBrowser ? undefined : await startVirtualDisplay()
       Object.assign(process.env, display?.env)
       await use(engine)
@@ -62,7 +62,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
           ...till,
           async openWindow(window) {
             const page = await till.openWindow(window)
-            // Without a graphics card, the processor draws each frame of a transition.
+            // Without a GPU, the CPU has to draw every frame of a transition.
             if (!soaking) await page.emulateMedia({ reducedMotion: 'reduce' })
             return atHandSpeed(page)
           },
@@ -119,7 +119,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   ],
 })
 
-/** Waits until people can sign in at a new till. */
+/** Waits until a new till is ready for sign-in. */
 async function filled(till: TillDriver): Promise<TillDriver> {
   await new SignInPage(await till.openWindow()).ready()
   await till.closeWindows()

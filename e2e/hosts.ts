@@ -1,8 +1,8 @@
 import type { TestDetails } from '@playwright/test'
 
 /**
- * The tags that say when and where a test runs. A test without any runs with `npm run test:long`, in Electron.
- * `npm run soak` runs every test in both hosts.
+ * The tags that control when and where a test runs. An untagged test runs in Electron under `npm run test:long`. `npm run
+ * soak` runs every test in both hosts.
  */
 const tags = {
   journey: '@journey',
@@ -14,7 +14,7 @@ const tags = {
 
 export type HostKind = keyof typeof tags.only
 
-/** A journey through a capability: `npm test -- <capability>` runs it too. */
+/** A user journey through one capability. `npm test -- <capability>` also runs it. */
 export const journey = { tag: tags.journey } satisfies TestDetails
 
 /** One of the few journeys that `npm test` runs: selling, seat availability, revenue charts and cluster health. */
@@ -26,7 +26,7 @@ export const inBothHosts = ({ tag = [] }: TestDetails): TestDetails => ({ tag: [
 /** A test that only `npm run soak` runs. */
 export const inSoak = { tag: tags.soak } satisfies TestDetails
 
-/** A test that has no meaning in the other host, and why. */
+/** Marks a test that applies to only one host, with the reason. */
 export function onlyIn(host: HostKind, reason: string, { tag = [] }: TestDetails = {}): TestDetails {
   return { tag: [tags.only[host], tag].flat(), annotation: { type: `only ${host}`, description: reason } }
 }
@@ -38,7 +38,7 @@ export const byTouch = (details?: TestDetails): TestDetails =>
 const having = (tag: string) => new RegExp(tag)
 const lacking = (...any: string[]) => new RegExp(`^(?!.*(${any.join('|')}))`)
 
-/** The tests that a tier leaves out. Without a tier, as in the soak, none is left out. */
+/** The tests that a tier skips. With no tier, as in the soak test, nothing is skipped. */
 export function outsideTier(tier: string | undefined, isSecondHost = false): RegExp[] {
   if (tier === 'quick') return [lacking(tags.quick)]
   if (tier === 'journeys') return [lacking(tags.journey)]
@@ -47,7 +47,7 @@ export function outsideTier(tier: string | undefined, isSecondHost = false): Reg
   return isSecondHost ? [having(tags.soak)] : [having(tags.soak), having(tags.quick)]
 }
 
-/** The tests that a host leaves out. A second host runs only what the first cannot, and the tests for both. */
+/** The tests that a host skips. A second host runs only the tests that the first cannot run, plus those tagged for both. */
 export function outsideHost(host: HostKind, isSecond: boolean): RegExp[] {
   const ofTheOther = having(tags.only[host === 'desktop' ? 'browser' : 'desktop'])
   return isSecond ? [ofTheOther, lacking(tags.only[host], tags.bothHosts)] : [ofTheOther]

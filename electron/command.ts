@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The installed command. It runs a subcommand or the application, in the newest version that this user has. */
+/** The installed command. It runs a subcommand or the application, using the newest version installed for this user. */
 import { spawn } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import { version } from '../package.json'
@@ -25,7 +25,7 @@ async function runHere(): Promise<number> {
   return (await import('./hosts/browser/run')).runHost(args)
 }
 
-/** The browser host takes every start that needs no window, names a port, or has a mistake for it to explain. */
+/** The browser host handles every launch that needs no window, specifies a port, or has a usage error to report. */
 async function wantsDesktop(): Promise<boolean> {
   const { answerTo, parseFlags } = await import('./hosts/launch/flags')
   if (
@@ -74,7 +74,8 @@ async function runNewest(): Promise<number> {
 
 function run(): Promise<number> {
   const { TICKETCD_HANDED_OVER: handedOverBy, PATH = '' } = process.env
-  // Up to 0.11.0, the installed command passes "1", runs an update with the update's Node, and puts its own first on the PATH.
+  // In 0.11.0 and earlier, the installed command passes "1", runs an update with the update's Node, and puts its own Node
+  // first on the PATH.
   if (handedOverBy === '1' && platform.locations.keepsProgramPath)
     return handOverTo(join(PATH.split(delimiter)[0] ?? '', 'node.exe'), import.meta.filename)
   preferOwnEtcd(import.meta.dirname)

@@ -16,7 +16,7 @@ import { listeningOf } from './tools/testing/listening'
 import { eventually } from './tools/testing/patience'
 import { openWindow, type TestWindow } from './tools/testing/window'
 
-/** Nobody listens there: the host is shown, not the cluster. */
+/** Nothing listens here. These tests cover the host, not the cluster. */
 const nowhere = 'http://127.0.0.1:1'
 
 let folder: string
@@ -73,7 +73,7 @@ async function freePort(): Promise<number> {
 }
 
 describe('the browser host', () => {
-  it('says first where it is found, and serves the page there', async () => {
+  it('prints its address first, and serves the page there', async () => {
     const port = await freePort()
     const { url, endpoints } = await announced(headless('--port', String(port)))
     expect(url).toMatch(new RegExp(`^http://127\\.0\\.0\\.1:${port}/\\?token=[\\w-]{43}$`))
@@ -83,7 +83,7 @@ describe('the browser host', () => {
     expect(await page.text()).toBe(await readFile(inBuild('renderer', 'index.html'), 'utf8'))
   })
 
-  it('does not wait for etcd’s client or for the services, which are loaded when there is a node to ask', async () => {
+  it('does not wait for the etcd client or the services, which load once a node is available', async () => {
     const { stderr } = await host({ NODE_DEBUG: 'module' }, '--help').ended
     expect(stderr).toContain('Module._load REQUEST')
     expect(stderr).not.toContain('node_modules/@node-rs/argon2')
@@ -91,12 +91,12 @@ describe('the browser host', () => {
   })
 
   it.skipIf(process.platform !== 'linux')(
-    'waits for nobody but this computer, and so do its nodes, while no till is invited (read from Linux’s tables)',
+    'listens only on loopback, as do its nodes, until a till is invited (read from Linux’s tables)',
     async () => {
       const running = host({}, '--headless', '--data-dir', join(folder, 'own'), '--nodes', '3')
       expect((await announced(running)).endpoints).toHaveLength(3)
       const { here, outside } = listeningOf(running.child.pid ?? 0)
-      // The page, and of each node one for clients and one for the others.
+      // One port for the page, plus a client port and a peer port for each node.
       expect(here).toBeGreaterThanOrEqual(7)
       expect(outside).toBe(0)
       running.child.kill('SIGTERM')
@@ -104,7 +104,7 @@ describe('the browser host', () => {
     },
   )
 
-  it('ends at a signal, and the next one has the folder and the address again', async () => {
+  it('exits on a signal, and the next host reuses the folder and the address', async () => {
     const first = headless()
     const { url } = await announced(first)
     first.child.kill('SIGTERM')
@@ -112,7 +112,7 @@ describe('the browser host', () => {
     expect((await announced(headless())).url).toBe(url)
   })
 
-  it('takes over from one that was killed', async () => {
+  it('takes over from a host that was killed', async () => {
     const first = headless()
     await announced(first)
     first.child.kill('SIGKILL')
@@ -120,7 +120,7 @@ describe('the browser host', () => {
     expect((await announced(headless())).endpoints).toEqual([nowhere])
   })
 
-  it('is found by a second start on its data folder', async () => {
+  it('is detected by a second launch with the same data folder', async () => {
     const first = headless()
     const { url } = await announced(first)
     const second = headless('--port', '1')
@@ -131,13 +131,13 @@ describe('the browser host', () => {
     })
   })
 
-  it('is one, when two start in the same moment', async () => {
+  it('runs only once when two are started at the same time', async () => {
     const [one, other] = [headless(), headless()]
     const [{ url }, { url: otherUrl }] = await Promise.all([announced(one), announced(other)])
     expect(otherUrl).toBe(url)
     const { code } = await Promise.race([one.ended, other.ended])
     expect(code).toBe(0)
-    // One of them is still there, and it is the one that both have named.
+    // One host is still running, and both printed its address.
     expect((await fetch(url)).status).toBe(200)
   })
 
@@ -154,7 +154,7 @@ describe('the browser host', () => {
   })
 
   it('prints its address when the browser fails', async () => {
-    // Node refuses a browser's flags.
+    // Node rejects the browser flags.
     const environment = { DISPLAY: ':99', TICKETCD_BROWSER: process.execPath }
     const { child, firstLine, ended } = host(
       environment,
@@ -181,9 +181,7 @@ describe('the browser host', () => {
   })
 })
 
-/**
- * In a browser's place: leaves its command line in a file, connects as a page, and ends when the file is taken away.
- */
+/** A fake browser that writes its command line to a file, connects as a page, and exits when the file is deleted. */
 const browserProgram = `#!${process.execPath}
 const { existsSync, readFileSync, writeFileSync } = require('node:fs')
 const { WebSocket } = require(${JSON.stringify(createRequire(import.meta.url).resolve('ws'))})
@@ -196,13 +194,13 @@ socket.on('open', () => {
 })
 `
 
-/** Resolves when a till's page is told all of this. */
+/** Resolves when the status sent to a till's page matches `wanted`. */
 async function statusLike({ terminal }: TestWindow, wanted: Partial<TerminalStatus>): Promise<void> {
   for await (const { value } of await terminal.system.status({}))
     if (isDeepStrictEqual({ ...value, ...wanted }, value)) return
 }
 
-describe.skipIf(process.platform === 'win32')('a browser host with a window (Windows runs no script)', () => {
+describe.skipIf(process.platform === 'win32')('a browser host with a window (Windows cannot run the script)', () => {
   async function windowed(...cluster: string[]) {
     const program = join(folder, 'browser')
     const seenAt = join(folder, 'seen.json')
@@ -220,7 +218,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     address: string
   }
 
-  it('opens it in a profile of its own, and tells the token to nobody else', async () => {
+  it('opens it in a dedicated profile, and does not leak the token', async () => {
     const { seen } = await windowed('--endpoints', nowhere)
     const profile = join(folder, 'till', 'browser')
     expect(seen.args).toEqual(expect.arrayContaining([`--user-data-dir=${profile}`, '--no-first-run']))
@@ -228,13 +226,13 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     expect((await stat(join(profile, 'open.html'))).mode & 0o077).toBe(0)
   })
 
-  it('ends with the window', async () => {
+  it('exits when the window closes', async () => {
     const { ended, closeWindow } = await windowed('--endpoints', nowhere)
     await closeWindow()
     expect(await ended).toEqual({ code: 0, stderr: '' })
   })
 
-  it('runs its nodes in the background until somebody confirms the end; other tills then say who was closed', async () => {
+  it('keeps its nodes running in the background until quitting is confirmed; other tills then show which till was closed', async () => {
     const first = await windowed('--nodes', '1')
     const endpoints = await vi.waitFor(async () => {
       const record = await readRunning(join(folder, 'till'))
@@ -255,7 +253,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     const { address, pid } = await first.window()
     await first.closeWindow()
     await eventually(() => expect(() => process.kill(pid, 0)).toThrow(/ESRCH/))
-    // Time is the subject: the host counts a window as closed after half a second without a page.
+    // A real delay is needed: the host treats a window as closed after half a second without a page.
     await delay(2_000)
     const later = await openWindow(address)
     await later.terminal.system.end({})
@@ -269,7 +267,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     await second.close()
   })
 
-  it('uses the default browser without a Chromium, and a dialog without any browser', async () => {
+  it('falls back to the default browser without Chromium, and to a dialog without any browser', async () => {
     const noting = (name: string, status: number) =>
       writeFile(join(folder, name), `#!/bin/sh\necho "$@" >"$0.called"\nexit ${status}`, { mode: 0o755 })
     const called = (name: string, words: string) =>
@@ -285,7 +283,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
     expect((await fetch(await firstLine)).status).toBe(200)
   })
 
-  it('takes the window along when it ends', async () => {
+  it('closes the window when it exits', async () => {
     const { child, ended, seen } = await windowed('--endpoints', nowhere)
     child.kill('SIGINT')
     expect(await ended).toMatchObject({ code: 0 })
@@ -294,7 +292,7 @@ describe.skipIf(process.platform === 'win32')('a browser host with a window (Win
 })
 
 describe('a browser host that cannot start', () => {
-  it('names the port that is taken', async () => {
+  it('reports which port is in use', async () => {
     const other = createServer().listen(0, '127.0.0.1')
     await once(other, 'listening')
     const { port } = other.address() as { port: number }
@@ -307,7 +305,7 @@ describe('a browser host that cannot start', () => {
     })
   })
 
-  it('says that the data folder is none', async () => {
+  it('reports that the data folder is not a folder', async () => {
     const file = join(folder, 'till')
     await writeFile(file, '')
     expect(await headless().ended).toEqual({
@@ -316,13 +314,13 @@ describe('a browser host that cannot start', () => {
     })
   })
 
-  it('shows what it takes when a flag is wrong', async () => {
+  it('prints its usage when a flag is invalid', async () => {
     const { code, stderr } = await headless('--prot', '80').ended
     expect(code).toBe(2)
     expect(stderr).toMatch(/^Unknown option '--prot'\.\nnpm start -- \[flags\]\n/)
   })
 
-  it('shows it to who asks, and starts nothing', async () => {
+  it('prints its usage on request, and starts nothing', async () => {
     const { firstLine, ended } = headless('--help')
     expect(await firstLine).toBe('npm start -- [flags]')
     expect(await ended).toEqual({ code: 0, stderr: '' })

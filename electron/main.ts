@@ -42,7 +42,7 @@ async function run(flags: Flags): Promise<void> {
 async function runOwned(flags: Flags, launched: Launch): Promise<void> {
   const { log } = launched
   atEnd(launched.close)
-  // A start that comes from now on waits for this run's end, instead of asking it for a window.
+  // From here on, a new launch waits for this run to end instead of asking it for a window.
   beforeEnd(() => launched.sayEnding().then(() => app.releaseSingleInstanceLock()))
   const files = await pageFiles(join(bundle, '..', 'renderer'))
   const terminal = launched.start(files)
@@ -70,7 +70,10 @@ async function showRunning(flags: Flags, { address, pid }: RunRecord): Promise<v
   onUsersQuit(closeWindows)
 }
 
-/** Opens the first window, and takes care of all that leaves a page. @returns a function that opens another window */
+/**
+ * Opens the first window and sets up handling of the page's links, printing and downloads. @returns a function that opens
+ * another window
+ */
 function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, log: Log): () => void {
   const { dataDir, window: isKiosk } = flags
   const { defaultSession } = session
@@ -87,7 +90,7 @@ function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, l
   return open
 }
 
-// This call would take `--no-sandbox` back, without which Chromium does not run as root.
+// This call would override `--no-sandbox`, which Chromium needs to run as root.
 if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
 answerStarter()
 preferOwnEtcd(bundle)

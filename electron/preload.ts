@@ -1,6 +1,6 @@
 import { contextBridge, ipcRenderer } from 'electron'
 
-/** The page's window, as far as it is used here; the rest of this project's Electron side has no DOM. */
+/** The parts of the page's `window` that are used here. The rest of the Electron code has no DOM. */
 declare const window: {
   location: { origin: string; protocol: string }
   document: { querySelector(selector: string): { textContent: string | null } | null }
@@ -15,8 +15,8 @@ ipcRenderer.on('ticketcd:port', ({ ports }) => {
 
 const textOf = (selector: string) => window.document.querySelector(selector)?.textContent ?? ''
 
-// The page's heading and the period that is printed under it name a PDF.
-// Electron's own `print` may do nothing and say nothing, even on a computer that has printers.
+// A PDF is named after the page's heading and the period printed below it. Electron's own `print` can fail silently, even
+// on a computer that has printers.
 contextBridge.executeInMainWorld({
   func: (print: () => void) => {
     window.print = print
@@ -26,15 +26,15 @@ contextBridge.executeInMainWorld({
   ],
 })
 
-// A window on a running browser host reaches its terminal as a browser does.
+// A window opened on a running browser host connects to its terminal as a browser does.
 if (window.location.protocol === 'app:')
   contextBridge.exposeInMainWorld('ticketcd', {
-    /** Answered by a message `ticketcd:port` to the window, with one MessagePort. */
+    /** The reply is a `ticketcd:port` message to the window, carrying one MessagePort. */
     requestPort: () => ipcRenderer.send('ticketcd:request-port'),
     /** Returns the page as a PDF, as it would be printed. Undefined on failure, which the user has already been shown. */
     pageAsPdf: () => ipcRenderer.invoke('ticketcd:page-as-pdf'),
     /** Shows the system's picker. Returns the chosen path, or undefined if the user cancels. */
     pickPath: (request: unknown) => ipcRenderer.invoke('ticketcd:pick-path', request),
-    /** Names the page's language and theme, for menus and dialogs. */
+    /** Reports the page's language and theme, for use in menus and dialogs. */
     showsAs: (choice: unknown) => ipcRenderer.send('ticketcd:shows-as', choice),
   })

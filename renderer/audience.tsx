@@ -16,7 +16,7 @@ openWindow()
 const root = document.getElementById('root')
 if (!root) throw new Error('audience.html has no #root')
 
-/** A part that cannot be drawn leaves an empty page, and nobody is there to load it again. */
+/** A render error leaves a blank page, and there is no member of staff on hand to reload it. */
 function onUncaughtError(error: unknown) {
   reportError(error)
   setTimeout(() => location.reload(), 3_000)

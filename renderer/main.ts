@@ -7,5 +7,5 @@ import { loadLanguage } from './ui/text/language'
 
 changeMemory(sessionStorage)
 applyTheme()
-// Screens read their words while their modules load, so the language comes first.
+// Screens read their text when their modules load, so load the language first.
 void loadLanguage().then(() => import('./start'))

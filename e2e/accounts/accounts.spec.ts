@@ -13,7 +13,7 @@ import { AudiencePage } from '../pages/audience-page'
 import { demoPassword } from '../pages/sign-in-page'
 
 test(
-  'a phone reads its codes, reloads, and gets onto a waiting list and back into its account',
+  'on a phone, a customer views their codes, reloads, joins a waiting list and signs back in',
   byTouch(),
   async ({ startTill }) => {
     test.skip(!hasMailServers, needsMailServers)

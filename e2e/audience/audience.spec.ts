@@ -15,7 +15,7 @@ let folder: Awaited<ReturnType<typeof temporaryDataDir>>
 let till: TillDriver
 let foyer: FoyerDriver
 
-test.beforeAll('an open page says that its till is gone, and goes on when it is back', async ({ launch }) => {
+test.beforeAll('an open page reports that its till is unreachable, and resumes when the till is back', async ({ launch }) => {
   folder = await temporaryDataDir()
   const start = () => launch({ dataDir: folder.dataDir, demo: true, nodes: 1, isWindow: true })
   till = await start()
@@ -50,7 +50,7 @@ async function expectUsable(window: AudiencePage) {
 }
 
 test(
-  'row 6: a guest finds events by the beginning of a word, by type, by place and by day',
+  'row 6: a customer finds events by word prefix, type, location and day',
   byTouch(),
   async () => {
     const window = await visit()
@@ -60,7 +60,7 @@ test(
     await expect(cards).toHaveText([new RegExp(seated)])
     await expect(cards).toContainText('from €18.00')
     await expectUsable(window)
-    // The page knows the names itself. A description is found only by the till.
+    // The page matches names locally, but only the till can search descriptions.
     await page.getByRole('searchbox').fill('slow disc')
     await expect(cards.filter({ hasNotText: standing })).toHaveCount(0)
     await expect(cards.first()).toContainText(standing)
@@ -78,7 +78,7 @@ test(
 )
 
 test(
-  'a sale of two best seats for tonight takes four touches, also when each comes twice',
+  'buying the two best available seats for tonight takes four taps, even if each is a double tap',
   byTouch(journey),
   async () => {
     const window = await visit()
@@ -104,7 +104,7 @@ test(
 )
 
 test(
-  'row 8: an event’s page shows its description and prices, and its seats can be chosen without sight',
+  'row 8: an event’s page shows its description and prices, and seats can be chosen with a screen reader',
   byTouch(),
   async () => {
     const window = await visit({ width: 390, height: 844 })
@@ -127,7 +127,7 @@ test(
 )
 
 test(
-  'row 10: a guest buys several ticket types at once, and is told what to do when paper or card fail',
+  'row 10: a customer buys several ticket types together, and gets instructions if printing or the card payment fails',
   byTouch(),
   async () => {
     const window = await visit()
@@ -164,7 +164,7 @@ test(
 )
 
 test(
-  'collecting by code takes no touch, works once, and leaves no code on the screen',
+  'collecting by code needs no taps, works only once, and leaves no code on the screen',
   byTouch(),
   async () => {
     const window = await visit()
@@ -233,7 +233,7 @@ test(
 )
 
 test(
-  'the window warns before it drops a basket, then forgets the guest, and moves on with the days',
+  'the kiosk warns before discarding a basket, then clears the customer’s session, and updates when the date changes',
   byTouch(),
   async () => {
     const window = await visit()

@@ -7,7 +7,7 @@ import { byTouch } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
 import { demoPassword } from '../pages/sign-in-page'
 
-/** Lets a spec take a phone's network away: at once, or in place of the next answer that has a word in it. */
+/** Lets a spec disconnect a phone, either immediately or by dropping the next response that contains a given word. */
 async function networkOf(page: Page) {
   let ends: WebSocketRoute[] = []
   const network = {
@@ -29,7 +29,7 @@ async function networkOf(page: Page) {
 }
 
 test(
-  'a phone gets from an event’s link to a code in two touches, loses nothing in a break, and is the ticket',
+  'a phone gets from an event link to a code in two taps, survives a dropped connection, and serves as the ticket',
   byTouch(),
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })

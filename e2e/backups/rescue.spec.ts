@@ -7,7 +7,7 @@ import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'whoever is at a till whose nodes are damaged rebuilds them from the good one',
+  'anyone at a till with damaged nodes can rebuild them from the healthy node',
   inSoak,
   async ({ startTill }) => {
     const before = await startTill({ demo: true })
@@ -36,7 +36,7 @@ test(
 )
 
 test(
-  'a new computer restores the venue from its first screen, and leads to what is left',
+  'a new computer restores the venue from its first screen, and guides the user through the remaining steps',
   inSoak,
   async ({ startTill }) => {
     test.slow()
@@ -84,7 +84,7 @@ test(
     await expect(giveUp).toBeHidden()
 
     const orders = new OrdersPage(page)
-    await test.step('a step on an order asks for the numbers on paper', async () => {
+    await test.step('changing an order prompts for the last printed numbers', async () => {
       await orders.open()
       await orders.openOrder(known)
       await expect(page.getByText('This order may be incomplete')).toBeVisible()
@@ -92,7 +92,7 @@ test(
       await expect(orders.acts.getByRole('form', { name: 'Last printed numbers' })).toBeVisible()
     })
 
-    await test.step('the first card sale asks for the numbers on paper', async () => {
+    await test.step('the first card sale prompts for the last printed numbers', async () => {
       await open('Counter')
       const counter = new CounterPage(page)
       await counter.openEvent('Night Freight')
@@ -115,20 +115,20 @@ test(
       expect(await counter.orderNumber()).toMatch(/-000004$/)
     })
 
-    await test.step('a search says that the old till’s order may be lost', async () => {
+    await test.step('a search warns that an order from the old till may be lost', async () => {
       const firstNumber = await new CounterPage(page).orderNumber()
       await orders.open()
       await orders.search.fill(`${lostId}-099999`)
       await expect(page.getByText('may have been lost in the restore')).toBeVisible()
       await page.keyboard.press('Control+k')
       const palette = page.getByRole('dialog')
-      // The new till has skipped its own first numbers.
+      // The new till has skipped the first numbers in its own sequence.
       await palette.getByRole('combobox').fill(firstNumber.replace(/4$/, '3'))
       await expect(palette).toContainText('may have been lost in the restore')
       await page.keyboard.press('Escape')
     })
 
-    await test.step('the count, the Z report and the day blame the backup', async () => {
+    await test.step('the cash count, Z report and daily reconciliation attribute the difference to the restore', async () => {
       await open('Cash drawer')
       await page.getByRole('link', { name: /^Drawer 1/ }).click()
       await page.getByRole('button', { name: /^Count and close/ }).click()
@@ -139,7 +139,7 @@ test(
       await expect(page.getByText(known)).toBeHidden()
       await page.getByLabel('Note', { exact: true }).fill('Closed before, on paper')
       await page.keyboard.press('Alt+z')
-      // Above the report, and on it.
+      // Once above the report and once in it.
       await expect(note).toHaveCount(2)
       await open('Reports')
       await open('The day')
@@ -147,7 +147,7 @@ test(
       await expect(page.getByText(/^The latest orders, receipts and invoices from/)).toContainText(lostId)
     })
 
-    await test.step('the counter warns until an admin has entered what was lost', async () => {
+    await test.step('the counter shows a warning until an admin has entered the lost records', async () => {
       const warning = page.getByText(/^Seats sold at .* may show as available/)
       await open('Cluster')
       await open('Health')

@@ -8,7 +8,7 @@ const anotherDisk = '/dev/shm'
 const patiently = { timeout: 90_000 }
 
 test(
-  'a backup leaves the building encrypted, and a new computer restores it with the key',
+  'an off-site backup is encrypted, and a new computer restores it with the key',
   inSoak,
   async ({ startTill }) => {
     test.skip(!existsSync(anotherDisk), 'needs a second file system as the stick')

@@ -11,7 +11,10 @@ import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
-/** What a late till would list: a sale by gift card of this order's seat and one more, a note on this order, and a settlement. */
+/**
+ * The conflicts that a till reconnecting late would report: a gift card sale of this order's seat plus one more, a note
+ * on this order, and a settlement.
+ */
 function lossesBeside(order: Order, slotsFurther: number) {
   const { terminalId, startedAt: at, seller: by } = order
   const [orderId, operationId] = [newId(), newId()]
@@ -55,7 +58,7 @@ function lossesBeside(order: Order, slotsFurther: number) {
 }
 
 test(
-  'what a restore has locked says so at the counter, until an admin decides from one list',
+  'the counter explains locks caused by a restore, until an admin resolves the conflicts from a single list',
   inSoak,
   async ({ startTill }) => {
     test.slow()
@@ -79,7 +82,7 @@ test(
     const losses = lossesBeside(order, second - first)
     const strip = page.getByRole('region', { name: 'Missing sales' })
 
-    await test.step('a gift card that is locked in the middle of a sale leaves the sale usable', async () => {
+    await test.step('a sale can continue when its gift card is locked partway through', async () => {
       await choose(third)
       await page.keyboard.press('Alt+g')
       await page.getByLabel('Gift card code').fill('GIFT-25')
@@ -102,7 +105,7 @@ test(
       await counter.orderNumber(number)
     })
 
-    await test.step('the place, the missing order and the changed order', async () => {
+    await test.step('the seat, the missing order and the changed order', async () => {
       await counter.goToRow('Stalls centre, row H')
       await counter.clickSeat(String(second))
       await expect(notice).toContainText('Locked for missing sale T09-000001')
@@ -132,7 +135,7 @@ test(
     await press('T09-000001', 'Discard…')
     await expect(entry('T09-000001')).toContainText('This will unlock 1 seat and gift card GIFT-25.')
     await expectAccessible(page)
-    // Enter is the No.
+    // Enter answers No.
     await page.keyboard.press('Enter')
     for (const name of ['T09-000001', 'Settlement 7']) {
       await press(name, 'Discard…')
@@ -147,7 +150,7 @@ test(
     await expect(page.getByText('Comes late')).toBeVisible()
     await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
 
-    await test.step('a sale that was given up is still found, with what is owed', async () => {
+    await test.step('a discarded sale can still be found, and shows the amount owed', async () => {
       const owed = page.getByText('Return €30.00 to the customer. Do not enter a refund')
       await go('Counter')
       await scan(page, 'T09-000001')

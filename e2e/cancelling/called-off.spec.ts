@@ -8,7 +8,7 @@ import { SignInPage } from '../pages/sign-in-page'
 
 const name = 'Storm Songs'
 
-test('a night is postponed, then cancelled within twenty keys, and a cashier serves its guests without a PIN', async ({
+test('a performance is postponed, then cancelled within twenty key presses, and a cashier serves its customers without a PIN', async ({
   till,
 }) => {
   const office = await till.openWindow()
@@ -49,7 +49,7 @@ test('a night is postponed, then cancelled within twenty keys, and a cashier ser
   }
   const main = office.getByRole('main')
 
-  await test.step('postponed: a guest who cannot come gets the cash', async () => {
+  await test.step('postponed: a customer who cannot attend gets a cash refund', async () => {
     await goTo(office, '/cancel')
     await expect(main).toContainText('Total if all refunded€72.00')
     await office.keyboard.press('Alt+v')
@@ -65,7 +65,7 @@ test('a night is postponed, then cancelled within twenty keys, and a cashier ser
     await expect(acts).toContainText('Give the customer €18.00 from the drawer.')
   })
 
-  await test.step('cancelled from Tonight, with both lists', async () => {
+  await test.step('cancelled from Front of house, with both lists', async () => {
     const keys = countKeys(office)
     await goTo(office)
     await keys.click(office.getByRole('link', { name: /Cancel or postpone/ }))
@@ -86,7 +86,7 @@ test('a night is postponed, then cancelled within twenty keys, and a cashier ser
     expect(keys.pressed).toBeLessThanOrEqual(20)
   })
 
-  await test.step('a gift card, another date, and the bank', async () => {
+  await test.step('a gift card, another date and a bank refund', async () => {
     await serve(1)
     await press('Alt+g')
     await expect(acts).toContainText('€18.00 refunded to a new gift card')

@@ -9,7 +9,7 @@ import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-/** Ends every basket, as the end of its hold does. */
+/** Releases every basket, as if its hold had expired. */
 async function loseBaskets({ endpoints }: TillDriver) {
   const keys = connectTo(endpoints)
   for await (const { kvs } of keys.pages(keyspace.basket.prefix()))
@@ -18,7 +18,7 @@ async function loseBaskets({ endpoints }: TillDriver) {
 }
 
 test(
-  'a driven terminal is set up, aborted, asked again across a reload, reversed and closed',
+  'an integrated card terminal handles setup, an abort, a status query across a reload, a reversal and end of day',
   journey,
   async ({ counter, till }) => {
     const { page } = counter
@@ -60,7 +60,7 @@ test(
       await expect.poll(device.books.made).toEqual(['payment 1600', 'reversal 1600'])
       await expect(office.getByText(`€16.00 was refunded to the card for ${number}`)).toBeVisible()
 
-      await test.step('an exchange that is refused after the charge offers the money back', async () => {
+      await test.step('an exchange that is rejected after the card was charged offers a refund', async () => {
         await counter.basket.getByRole('button', { name: 'Done' }).click()
         await page.keyboard.press('F2')
         await counter.pay.click()
@@ -86,7 +86,7 @@ test(
       await cards.getByRole('button', { name: 'Run end of day' }).click()
       await expect(cards).toContainText('This matches the till’s total.')
     } finally {
-      // The other specs of this worker share the till.
+      // The other specs in this worker share the till.
       await settings.askCards('Standalone card terminal')
       await office.close()
     }

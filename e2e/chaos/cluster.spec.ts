@@ -5,11 +5,11 @@ import { expect, test } from '../fixtures'
 import { inSoak, mainJourney } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
-// This file has a worker of its own. It is the first by name, so that it does not run alone at the end.
+// This file gets its own worker. Its name sorts first so that it does not end up running alone at the end.
 test.use({ nodes: 3 })
 
 test(
-  'row 2: an admin fails a node to see that selling goes on, and reads for how long it paused',
+  'row 2: an admin simulates a node failure, and sees that sales continue and how long they paused',
   mainJourney,
   async ({ till }) => {
     const page = await till.openWindow()
@@ -37,7 +37,7 @@ test(
 )
 
 test(
-  'an admin who would defragment while a seat is held is warned, and may all the same',
+  'an admin is warned about defragmenting while a seat is held, but can proceed',
   inSoak,
   async ({ counter, till }) => {
     await counter.openEvent('The Salt Road')
@@ -65,7 +65,7 @@ test(
 )
 
 test(
-  'an admin who comes when selling is stopped signs in, and mends it with one press',
+  'an admin can sign in while sales are stopped and fix the problem with one click',
   inSoak,
   async ({ till }) => {
     const nodes = await nodePids(till.dataDir)
@@ -92,7 +92,7 @@ test(
   },
 )
 
-test('a proof says in plain words that all is well, and names the place that is not', async ({ till }) => {
+test('an integrity check reports success in plain language, and identifies an inconsistent seat', async ({ till }) => {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()
@@ -117,7 +117,7 @@ test('a proof says in plain words that all is well, and names the place that is 
   await expect(page.getByRole('heading', { level: 1, name: 'Keyspace' })).toBeVisible()
   await expect(page.getByText('"state": "sale"')).toBeVisible()
 
-  // Health keeps the finding until a check finds nothing.
+  // The Health page shows the finding until a later check passes.
   await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   const finding = page.getByRole('listitem').filter({ hasText: 'The last check found 1 error' })
   await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
@@ -131,7 +131,7 @@ test('a proof says in plain words that all is well, and names the place that is 
   await page.close()
 })
 
-test('a manager asks whether the doors can open, and reads what to do first', async ({ till }) => {
+test('a manager checks whether the doors can open, and sees what to do first', async ({ till }) => {
   const keys = connectTo(till.endpoints)
   await keys.txn({ compare: [], success: [{ op: 'put', key: 'order:half', value: '{"v":1,"half' }] })
   const page = await till.openWindow()

@@ -23,7 +23,7 @@ async function dieInSale(till: TillDriver, line: Awaited<ReturnType<typeof broke
 }
 
 test(
-  'a till that died in the middle of a sale that was not made says at every window what to give back, until one is answered',
+  'after a crash during an uncommitted sale, every window shows the amount to refund until one acknowledges it',
   inSoak,
   async ({ till, startTill }, { project }) => {
     await using line = await brokenLine(till.endpoints)
@@ -33,7 +33,7 @@ test(
 
     const again = await startTill(options)
     const fresh = await openCounter(again)
-    // A browser page reconnects to its till by itself; a desktop window closes when the till dies.
+    // A browser page reconnects to its till automatically, but a desktop window closes when the till dies.
     const isOpen = project.metadata.host === 'browser'
     if (isOpen) await new SignInPage(old).signInAs('manager')
     const other = isOpen ? new CounterPage(old) : await openCounter(again, 'manager')
@@ -53,7 +53,7 @@ test(
 )
 
 test(
-  'a refund that its till died in is told once: on the page that waited for it, and not again at the counter',
+  'a refund interrupted by a crash is reported once, on the page that was waiting for it, and not again at the counter',
   onlyIn('browser', 'a window of the desktop ends with its till', inSoak),
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
@@ -88,7 +88,7 @@ test(
   },
 )
 
-test('a cash refund that the cashier has seen is not told again after a crash', async ({
+test('a cash refund that the cashier has already seen is not reported again after a crash', async ({
   till,
   startTill,
 }) => {
@@ -119,7 +119,7 @@ test('a cash refund that the cashier has seen is not told again after a crash', 
 })
 
 test(
-  'an open page whose till comes back with a newer build loads that, and goes on',
+  'an open page reloads and carries on when its till restarts with a newer build',
   onlyIn('browser', 'a window of the desktop ends with its build', inSoak),
   async ({ till, startTill }) => {
     const folder = await temporaryDataDir()
@@ -128,7 +128,7 @@ test(
     const page = await first.openWindow()
     await new SignInPage(page).ready()
     await first.kill()
-    // The first answer of the new till names the script of a newer build.
+    // The restarted till's first response references a newer build's script.
     let isNewer = true
     await page.route(
       url => url.pathname === '/',

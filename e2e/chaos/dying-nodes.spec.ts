@@ -12,7 +12,7 @@ const sellOne = async (counter: CounterPage, before?: string) => {
   return counter.orderNumber(before)
 }
 
-test('row 24: selling goes on while one node of three is dead, stops in words without a quorum, and goes on by itself', async ({
+test('row 24: sales continue with one of three nodes down, stop with a message without a quorum, and resume automatically', async ({
   startTill,
 }) => {
   test.skip(process.platform === 'win32', 'a process cannot be frozen there')
@@ -26,9 +26,9 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   process.kill(one, 'SIGKILL')
   last = await sellOne(counter, last)
 
-  // A customer is being served while the second node dies.
+  // A customer is being served when the second node dies.
   await counter.openEvent(seated)
-  // A hold that was sent to the dead node may end with an unknown outcome: then the cashier starts again.
+  // A hold sent to the dead node may have an unknown outcome, in which case the cashier starts again.
   await expect(async () => {
     await counter.empty()
     await page.keyboard.press('F1')
@@ -42,7 +42,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   await expect(banner).toBeVisible()
   await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\./)
 
-  await test.step('nothing is sold, and the tender says why in its own place', async () => {
+  await test.step('nothing is sold, and the tender panel itself explains why', async () => {
     await expect(page.getByText(/Last updated \d+ s ago\. Availability may have changed/)).toBeVisible()
     await expect(counter.pay).toBeDisabled()
     await expect(counter.pay).toContainText(/Sales have stopped\s*since \d\d:\d\d/)
@@ -51,7 +51,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
     await counter.expectTotal('€38.00')
   })
 
-  await test.step('reading goes on', async () => {
+  await test.step('reads still work', async () => {
     await counter.goToRow('Balcony, row T')
     await expect(counter.seat('2')).toBeAttached()
     await counter.search('night')
@@ -63,7 +63,7 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
 
   for (const pid of frozen) process.kill(pid, 'SIGCONT')
   await expect(banner).toBeHidden()
-  // Selling resumes by itself, and the seat is still held for the customer.
+  // Sales resume automatically, and the seat is still held for the customer.
   await page.evaluate('document.activeElement?.blur()')
   await expect(counter.pay).toBeEnabled()
   await page.keyboard.press('Enter')

@@ -9,7 +9,7 @@ import { openCounter } from '../pages/counter-page'
 
 const event = 'The Big Céilí'
 
-/** Orders of a terminal in the cluster, tombstones left out. */
+/** A terminal's orders in the cluster, excluding tombstones. */
 async function ordersOf(keys: Connection, terminalId: string): Promise<string[]> {
   const numbers: string[] = []
   for await (const { kvs } of keys.pages(keyspace.order.prefix()))
@@ -20,7 +20,7 @@ async function ordersOf(keys: Connection, terminalId: string): Promise<string[]>
   return numbers
 }
 
-/** A window of `till` with one adult in the basket, and the till's own id. */
+/** Returns a window of `till` with one adult ticket in the basket, along with the till's id. */
 async function windowWithOneAdult(till: TillDriver) {
   const counter = await openCounter(till)
   await counter.openEvent(event)
@@ -29,7 +29,7 @@ async function windowWithOneAdult(till: TillDriver) {
   return { counter, terminalId: await counter.terminalId() }
 }
 
-test('a sale whose answer is lost is being checked, and then it is told as done, once', async ({
+test('a sale whose response is lost shows as being checked, and is then confirmed exactly once', async ({
   till,
   startTill,
 }) => {
@@ -48,7 +48,7 @@ test('a sale whose answer is lost is being checked, and then it is told as done,
 })
 
 test(
-  'a sale that was not made after all is told so, with the money to give back, and sold again with one key',
+  'a sale that turns out to have failed shows the amount to refund, and can be retried with one key',
   inSoak,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
@@ -57,7 +57,7 @@ test(
     line.proxy.stall('requests')
     await counter.page.keyboard.press('Enter')
     await expect(counter.page.getByText('Checking what happened to the last sale')).toBeVisible()
-    // Meanwhile a manager changes the price, and the till's request never arrives.
+    // A manager changes the price in the meantime, and the till's request never arrives.
     const key = keyspace.ticketType.key('big-ceili', 'pink')
     const kv = await line.keys.get(key)
     if (!kv) throw new Error('the demonstration has another Céilí')
@@ -78,7 +78,7 @@ test(
 )
 
 test(
-  'a till killed between the sale and its answer finds the sale when it starts again',
+  'a till killed between committing a sale and receiving the response finds the sale on restart',
   inSoak,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)

@@ -10,7 +10,7 @@ const yesterday = () => new Date(tillsNow() - 86_400_000).toISOString()
 const tomorrow = () => new Date(tillsNow() + 86_400_000).toISOString()
 
 test(
-  'a voucher takes a share, a sum, or all above a set price off; one that may not be used says why',
+  'a voucher takes off a percentage or an amount, or sets a fixed price, and an invalid voucher shows the reason',
   journey,
   async ({ counter, till }) => {
     const keys = connectTo(till.endpoints)

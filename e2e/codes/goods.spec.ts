@@ -4,7 +4,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'programmes and gift cards are sold and refunded, and a reservation is paid in parts',
+  'programmes and gift cards are sold and refunded, and a reservation is paid in instalments',
   journey,
   async ({ startTill }) => {
     const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
@@ -16,7 +16,7 @@ test(
       for (const key of keys) await page.keyboard.press(key)
     }
 
-    await test.step('a manager lists an article', async () => {
+    await test.step('a manager adds a merchandise item', async () => {
       await go('/manage/articles')
       await page.getByLabel('Name', { exact: true }).fill('Poster')
       await page.getByLabel('Price').fill('4.50')
@@ -25,7 +25,7 @@ test(
       await expect(page.getByRole('row', { name: /Poster/ })).toContainText('VAT 19 %')
     })
 
-    await test.step('goods alone survive a reload, and are paid in cash', async () => {
+    await test.step('a merchandise-only basket survives a reload and is paid for in cash', async () => {
       await go('/counter')
       await counter.openEvent('Night Freight') // an adult is €16
       await press('3', 'Alt+a', '1', 'Shift+Backspace', 'Alt+a', 'Alt+g', '5', '0', 'Enter')
@@ -36,7 +36,7 @@ test(
       await expect(counter.lastSale).toContainText('€1.00')
     })
 
-    await test.step('the gift card alone comes back', async () => {
+    await test.step('only the gift card is refunded', async () => {
       await counter.lastSale.getByRole('link').click()
       await page.getByLabel('Select Gift card').check()
       await press('Alt+r')
@@ -44,7 +44,7 @@ test(
       await expect(page.getByText('Give the customer €50.00 from the drawer.')).toBeVisible()
     })
 
-    await test.step('a programme alone has a receipt', async () => {
+    await test.step('a sale of just a programme has a receipt', async () => {
       await go('/counter')
       await counter.openEvent('Night Freight')
       await press('Alt+a', '1')
@@ -52,7 +52,7 @@ test(
       await expect(page.getByRole('status', { name: 'Printing' })).toContainText('Receipt')
     })
 
-    await test.step('a basket with a programme is put aside, is reserved, takes a deposit by card, and then asks for the rest', async () => {
+    await test.step('a basket with a programme is parked, reserved and given a card deposit, and then shows the balance due', async () => {
       await go('/counter')
       await counter.openEvent('Night Freight')
       await press('F1', 'Alt+a', '1', 'Control+ArrowDown', 'A', 'Enter', 'Control+ArrowUp')

@@ -37,7 +37,7 @@ async function sellOne(page: Page): Promise<string> {
 }
 
 test(
-  'a second computer keeps a copy, and a manager takes over there when the main one dies',
+  'a second computer acts as standby, and a manager fails over to it when the primary dies',
   inSoak,
   async ({ startTill }) => {
     test.setTimeout(300_000)
@@ -65,7 +65,7 @@ test(
     const story = (at: Page) => at.getByRole('region', { name: 'Events, newest first' })
     const ownTile = page.getByRole('listitem').filter({ hasText: '· this computer' })
 
-    await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
+    await test.step('the diagram shows both computers, and a drill on the standby shows the pause', async () => {
       await expect(page.getByText(/^Office is the primary/)).toBeVisible(patiently)
       await expect(officeTile).toContainText('Leader')
       await page.getByRole('button', { name: 'Advanced' }).click()
@@ -86,7 +86,7 @@ test(
       await open(office, 'Counter')
     })
 
-    await test.step('the copy names the dead computer, and promises nothing', async () => {
+    await test.step('the standby identifies the dead computer and makes no promises', async () => {
       await new CounterPage(office).openEvent('The Salt Road')
       await office.keyboard.press('F1')
       await expect(office.getByText(/^Row \w+, seat/).first()).toBeVisible()
@@ -97,7 +97,7 @@ test(
       await expect(page.locator('body')).not.toContainText(/(is|are) safe|UNAVAILABLE/)
     })
 
-    await test.step('only a manager takes over', async () => {
+    await test.step('only a manager can fail over', async () => {
       await page.getByRole('button', { name: 'Office is broken or missing…' }).click()
       await expect(page.getByText('This computer’s address is 127.0.0.1.')).toBeVisible()
       const unlock = async (username: string, password: string) => {
@@ -118,7 +118,7 @@ test(
       await expect(page.getByRole('button', { name: /1 of 2 computers\./ })).toBeVisible()
     })
 
-    await test.step('the dead computer is shut out in one step', async () => {
+    await test.step('the dead computer’s access is revoked in one step', async () => {
       await officeTile.getByRole('button').click()
       await page.getByRole('button', { name: 'Report as stolen' }).click()
       await page.getByRole('button', { name: 'Revoke access' }).click()
@@ -133,7 +133,7 @@ test(
     await expect(page.getByText(/^Failed over to T\d\d today/)).toBeVisible()
     expect(await sellOne(page)).not.toMatch(/^T01/)
 
-    await test.step('the dead till’s customer pays for the same basket here', async () => {
+    await test.step('the dead till’s customer pays for the same basket at this till', async () => {
       await page.keyboard.press('Control+ArrowUp')
       await expect(
         page.getByRole('button', { name: 'Recall the basket for Office: Fergal Dunne' }),

@@ -8,7 +8,7 @@ import { SignInPage } from '../pages/sign-in-page'
 const event = 'Night Freight'
 
 test(
-  'a double is shown at the counter, merged and split by key; then the customer is exported and erased',
+  'a duplicate is flagged at the counter, merged and unmerged by keyboard, and the customer is then exported and erased',
   journey,
   async ({ counter, till }) => {
     const { page } = counter
@@ -22,7 +22,7 @@ test(
     await keyboard.press('Enter')
     await expect(title).toHaveText('Ottilie <b>Brückner')
 
-    await test.step('the counter shows her before it saves a second record, and takes her language', async () => {
+    await test.step('the counter suggests the existing customer before saving a duplicate, and uses her language', async () => {
       await page.getByRole('link', { name: 'Counter' }).click()
       await counter.openEvent(event)
       await keyboard.press('F1')
@@ -42,14 +42,14 @@ test(
     const number = await counter.orderNumber()
     const order = page.getByRole('region', { name: 'Orders' }).getByRole('link', { name: number })
 
-    await test.step('a merge brings her order to another record, and one key undoes it', async () => {
+    await test.step('a merge moves her order to another record, and one key undoes it', async () => {
       await page.getByRole('link', { name: 'Customers' }).click()
       await page.getByLabel('Name, email or phone').fill('Ottilie Brückner')
       await keyboard.press('Alt+n')
       await page.getByRole('button', { name: 'Save as new' }).click()
       await expect(page.getByText('Possible duplicates')).toBeVisible()
       await keyboard.press('Alt+m')
-      // In the empty field, Enter only leads to the offer.
+      // In the empty field, Enter only moves the focus to the suggestion.
       await keyboard.press('Enter')
       await expect(page.locator('[data-choice]').first()).toBeFocused()
       await keyboard.press('Enter')
@@ -59,7 +59,7 @@ test(
       await expect(page.getByText('No orders yet.')).toBeVisible()
     })
 
-    await test.step('the palette finds her by number, and her order leads back to her', async () => {
+    await test.step('the palette finds her by number, and her order links back to her', async () => {
       await keyboard.press('Control+k')
       await page.getByRole('dialog').getByRole('combobox').fill('5550199')
       await page.getByRole('group', { name: 'Customers' }).getByRole('option').click()
@@ -69,9 +69,9 @@ test(
     })
     await expect(page.getByRole('button', { name: 'Erase…' })).toBeHidden()
 
-    await test.step('a manager reads her data, and erases her', async () => {
+    await test.step('a manager views her data and erases her record', async () => {
       const office = await till.openWindow()
-      // Before the sign-in: afterwards the counter opens tonight's performance, and may replace the address.
+      // Navigate before signing in, because the counter then opens tonight's performance and may replace the URL.
       await office.evaluate(`location.hash = '${new URL(page.url()).hash}/export'`)
       await new SignInPage(office).signInAs('manager')
       await expect(office.getByRole('article')).toContainText(number)
@@ -85,7 +85,7 @@ test(
     await order.click()
     await expect(page.getByText('Erased customer')).toBeVisible()
 
-    await test.step('a reservation for a customer needs no typed name', async () => {
+    await test.step('a reservation for an existing customer does not ask for a name', async () => {
       await page.getByRole('link', { name: 'Counter' }).click()
       await counter.openEvent(event)
       await keyboard.press('F1')
@@ -100,7 +100,7 @@ test(
   },
 )
 
-test('a manager saves a list for the newsletter, and a no takes a customer out of the next file', async ({
+test('a manager exports a newsletter list, and an opt-out removes a customer from the next export', async ({
   till,
 }) => {
   const { page } = await openCounter(till, 'manager')

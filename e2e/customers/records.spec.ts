@@ -3,7 +3,7 @@ import { journey } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'an empty cluster asks for its first admin, who can make a cashier, who sees no administration',
+  'an empty cluster prompts for its first admin, who can create a cashier with no access to admin pages',
   journey,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1 })
@@ -35,7 +35,7 @@ test(
   },
 )
 
-test('the demo venue is one press away on an empty cluster', async ({ startTill }) => {
+test('the demo venue loads with one click on an empty cluster', async ({ startTill }) => {
   const till = await startTill({ nodes: 1 })
   const page = await till.openWindow()
   await page.getByRole('button', { name: 'Load demo venue' }).click({ timeout: 60_000 })

@@ -10,10 +10,10 @@ import { SignInPage } from '../pages/sign-in-page'
 const patiently = { timeout: 150_000 }
 
 test(
-  'the first five minutes, by mouse: a card, a sale, a second cashier, and each role',
+  'the first five minutes with a mouse: a tour card, a sale, a second cashier and each role',
   journey,
   async ({ startTill }) => {
-    // A till of its own, because the second cashier leaves a terminal, a user and a Z report in the venue.
+    // Uses its own till, because the second cashier leaves a terminal, a user and a Z report behind in the venue.
     const till = await startTill({ demo: true, nodes: 1 })
     const page = await till.openWindow()
     const errors: string[] = []
@@ -23,7 +23,7 @@ test(
     const secondCashier = bar.getByRole('switch', { name: 'Second cashier' })
     const heading = page.getByRole('heading', { level: 1 })
 
-    await test.step('a card lands on its screen, and one click changes the role', async () => {
+    await test.step('a tour card opens its screen, and one click switches role', async () => {
       await page.getByRole('button', { name: /^Check the cluster.*Sign in as Fergal Dunne/ }).click(patiently)
       await expect(heading).toHaveText('Health')
       await expect(page.getByText('Sales stop, because this is the only node.')).toBeVisible()
@@ -47,7 +47,7 @@ test(
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     const held = await counter.seatsHeld()
 
-    await test.step('a second cashier sells the performance in view', async () => {
+    await test.step('a second cashier sells tickets for the performance on screen', async () => {
       const sold = () => page.getByText(/^[\d,]+ of [\d,]+ sold$/).textContent()
       const before = await sold()
       await expect(secondCashier).not.toBeChecked()
@@ -57,7 +57,7 @@ test(
       await expectAccessible(page)
     })
 
-    await test.step('the manager sees her sales come in, and switches her off', async () => {
+    await test.step('the manager sees the second cashier’s sales arrive, and turns her off', async () => {
       await bar.getByRole('button', { name: 'See revenue' }).click()
       await expect(page.getByRole('banner')).toContainText('Aoife Sexton')
       const figures = page
@@ -70,7 +70,7 @@ test(
       await expect(bar).toContainText(/sold \d+ tickets? in her shift/)
     })
 
-    await test.step('the basket has waited, and the bar can be hidden and shown', async () => {
+    await test.step('the basket is preserved, and the demo bar can be hidden and shown', async () => {
       await bar.getByRole('button', { name: 'Sell tickets' }).click()
       await expect.poll(() => counter.seatsHeld()).toEqual(held)
       await expect(heading).toHaveText('The Salt Road')
@@ -89,7 +89,7 @@ test(
       await expect(page).toHaveURL(/#\/reports\/overview/)
     })
 
-    await test.step('a language that somebody chooses goes along to the next role', async () => {
+    await test.step('the chosen language carries over to the next role', async () => {
       await page.getByRole('button', { name: 'appearance and sign-out' }).click()
       await page.getByRole('menuitemradio', { name: 'Deutsch' }).click()
       await page.getByRole('button', { name: catalogues.de.signInText.tours.admin.title }).click()

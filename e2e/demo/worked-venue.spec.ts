@@ -4,7 +4,7 @@ import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
-test('the demo opens on its past, and tells its PIN until that is changed', inSoak, async ({ startTill }) => {
+test('the demo opens with a sales history, and shows its PIN until the PIN is changed', inSoak, async ({ startTill }) => {
   const till = await startTill({ demo: true, nodes: 1 })
   const { page } = await openCounter(till)
   const orders = new OrdersPage(page)

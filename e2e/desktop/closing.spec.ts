@@ -17,7 +17,7 @@ const desktop = onlyIn('desktop', reason)
 const desktopInSoak = onlyIn('desktop', reason, inSoak)
 
 test(
-  'the till that runs the nodes asks before its last window closes, and remembers the window’s place',
+  'the till running the nodes prompts before closing its last window, and remembers the window position',
   desktop,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1, endsWithLastWindow: true })
@@ -32,7 +32,7 @@ test(
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     const held = await counter.seatsHeld()
 
-    await test.step('a window that is closed leaves its seats where another finds them', async () => {
+    await test.step('seats held in a closed window can be recovered in another window', async () => {
       const second = await openCounter(till)
       await second.openEvent('The Salt Road')
       await second.page.keyboard.press('F1')
@@ -40,10 +40,10 @@ test(
       await Promise.all([second.page.waitForEvent('close'), closeWindow(second.page)])
     })
 
-    // Quit asks before it closes anything. Enter answers the question, and does not sell the basket behind it.
+    // Quit prompts before closing anything. Enter answers the prompt and does not sell the basket behind it.
     const other = await till.openWindow()
     await new SignInPage(other).ready()
-    // Either of the two may be the last to close.
+    // Either window may be the last to close.
     await (await windowOf(app, other))((window, place) => window.setBounds(place), place)
     await chooseInMenu(app, 'Quit')
     await expect(page.getByRole('button', { name: 'Keep it open' })).toBeFocused()
@@ -82,7 +82,7 @@ test(
 )
 
 test(
-  'Cmd+Q and the Dock ask first, also in the background, and a signal never does',
+  'Cmd+Q and the Dock prompt before quitting, even in the background, but a signal never does',
   desktop,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1, endsWithLastWindow: true })
@@ -109,7 +109,7 @@ test(
   },
 )
 
-test('a shutdown does not wait for an answer to the question', desktop, async ({ startTill }) => {
+test('a system shutdown does not wait for the prompt to be answered', desktop, async ({ startTill }) => {
   const page = await (await startTill({ nodes: 1, endsWithLastWindow: true })).openWindow()
   await expect(page.getByRole('button', { name: 'Restore a backup…' })).toBeVisible()
   const app = appOf(page)
@@ -121,7 +121,7 @@ test('a shutdown does not wait for an answer to the question', desktop, async ({
 })
 
 test(
-  'the kiosk ends with its window, and asks first if other tills sell through it',
+  'the kiosk quits when its window closes, and prompts first if other tills depend on it',
   desktopInSoak,
   async ({ startTill }) => {
     const foyer = await startTill({ nodes: 1, demo: true, isWindow: true, endsWithLastWindow: true })
@@ -148,7 +148,7 @@ test(
 )
 
 test(
-  'a customer’s unsaved note comes into view, and asks before its window closes',
+  'closing a window reveals an unsaved customer note and asks for confirmation',
   desktop,
   async ({ counter }) => {
     const { page } = counter
@@ -168,21 +168,21 @@ test(
     await expect(notes).toHaveValue('Likes the aisle')
     await notes.fill('')
 
-    // A form that keeps no draft asks too, while it is in view.
+    // A form that does not save drafts also prompts, as long as it is visible.
     await page.evaluate('location.hash = "/customers"')
     await page.getByLabel('Name, email or phone').fill('')
     await page.keyboard.press('Alt+n')
     await page.getByLabel('Telephone', { exact: true }).pressSequentially('030', { delay: 120 })
     await closeWindow(page)
     await dialogs.answer(/^You have unsaved changes\./, 'Cancel')
-    // Without a change there is no question.
+    // There is no prompt if nothing has changed.
     await page.getByLabel('Telephone', { exact: true }).fill('')
     await Promise.all([page.waitForEvent('close'), closeWindow(page)])
   },
 )
 
 test(
-  'an unsaved hall plan asks before its window closes, and outlasts a shutdown',
+  'an unsaved seating plan triggers a prompt on close, and survives a shutdown',
   desktopInSoak,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
@@ -209,7 +209,7 @@ test(
     await dialogs.answer(/^You have unsaved changes\./, 'Cancel')
     expect(page.isClosed()).toBe(false)
     process.kill(first.pid, 'SIGTERM')
-    // Without its cluster it takes seconds to end, and the next start has to wait for it.
+    // Without its cluster, the till takes several seconds to exit, and the next launch has to wait for it.
     await expect
       .poll(async () => (await readRunning(options.dataDir))?.isEnding ?? page.isClosed())
       .toBe(true)
@@ -227,13 +227,13 @@ test(
 )
 
 test(
-  'a page that is killed in the middle of a sale comes back, and says that the sale was made',
+  'a page killed in the middle of a sale reloads and reports that the sale went through',
   desktop,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
     const own = await startTill({ endpoints: [line.proxy.address] })
     const counter = await openCounter(own)
-    // Playwright gives up a page whose process has died, so the window is read and typed into from the main process.
+    // Playwright abandons a page whose process has died, so read and type into the window from the main process.
     const window = await windowOf(appOf(counter.page), counter.page)
     const shown = () =>
       window(({ webContents }) =>

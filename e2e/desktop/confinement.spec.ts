@@ -12,7 +12,7 @@ import { openCounter } from '../pages/counter-page'
 const preload = join(import.meta.dirname, '..', '..', 'out', 'preload', 'preload.cjs')
 
 test(
-  'the page reaches its own files and its till, and nothing else',
+  'the page can access only its own files and its till',
   onlyIn('desktop', 'these are Electron’s guards'),
   async ({ till, startTill }) => {
     const own = await startTill({ endpoints: till.endpoints })
@@ -21,7 +21,7 @@ test(
     const app = appOf(page)
     const dialogs = await systemDialogs(app)
 
-    await test.step('it has no Node, and no permission that it does not need', async () => {
+    await test.step('it has no Node access and no unnecessary permissions', async () => {
       const has = await page.evaluate(async () => {
         const names = ['camera', 'geolocation', 'midi', 'clipboard-read', 'clipboard-write', 'notifications']
         const states = await Promise.all(names.map(name => navigator.permissions.query({ name } as never)))
@@ -43,7 +43,7 @@ test(
       })
     })
 
-    await test.step('its protocol serves the built page under the policy, and no other file', async () => {
+    await test.step('its protocol serves only the built page, with the security policy applied', async () => {
       const ask = (path: string, method = 'GET') =>
         inMain(
           app,
@@ -63,13 +63,13 @@ test(
         expect(await ask(path), path).toMatch(/^404/)
     })
 
-    await test.step('a page of another origin gets neither a port nor a PDF', async () => {
+    await test.step('a page from another origin gets neither a port nor a PDF', async () => {
       const got = await inMain(
         app,
         async ({ WebContentsView }, preload) => {
           const { webContents: other } = new WebContentsView({ webPreferences: { preload, sandbox: true } })
           await other.loadURL('app://other/').catch(() => {})
-          // The host answers in order, so a port would come before the PDF's answer.
+          // The host responds in order, so a port would arrive before the response to the PDF request.
           const got = await other.executeJavaScript(`(async () => {
         let ports = 0
         addEventListener('message', () => ports++)
@@ -86,7 +86,7 @@ test(
       expect(got).toEqual([0, 'undefined'])
     })
 
-    await test.step('the menu leaves F1 to F12 and Ctrl+Z to the counter, in a window of the application’s name', async () => {
+    await test.step('the menu leaves F1 to F12 and Ctrl+Z to the counter, and the window has the application’s name', async () => {
       const { keys, name } = await inMain(app, ({ app, Menu }) => ({
         name: `${app.name} ${app.getVersion()}`,
         keys: Menu.getApplicationMenu()?.items.flatMap(({ submenu }) =>
@@ -104,7 +104,7 @@ test(
     await counter.orderNumber()
     const { path } = await shownDocument(page, () => page.keyboard.press('Alt+t'))
 
-    await test.step('one of its own links opens a window, and any other address a dialog', async () => {
+    await test.step('an internal link opens a window, and any other URL opens a dialog', async () => {
       const opened = app.waitForEvent('window', one => one.url().includes('box-office'))
       await page.getByRole('link', { name: 'Orders' }).click({ button: 'middle' })
       await expect(await opened).toHaveURL(/#\/orders$/)
@@ -118,7 +118,7 @@ test(
       expect(await page.evaluate('location.origin')).toBe('app://box-office')
     })
 
-    await test.step('a ticket is for this user alone, and goes with the application', async () => {
+    await test.step('a ticket file is readable only by this user, and is deleted when the application exits', async () => {
       if (process.platform !== 'win32') expect((await stat(dirname(path))).mode & 0o077).toBe(0)
       await own.stop()
       expect(existsSync(path)).toBe(false)
@@ -127,7 +127,7 @@ test(
 )
 
 test(
-  'the kiosk may keep its screen on, and does',
+  'the kiosk is allowed to keep its screen on, and does so',
   onlyIn('desktop', 'a headless browser has no screen'),
   async ({ startTill }) => {
     const page = await (await startTill({ nodes: 1, demo: true, isWindow: true })).openWindow()

@@ -17,7 +17,7 @@ const hasPdfReader = !spawnSync('pdftotext', ['-v']).error
 const goTo = (page: Page, path: string) => page.evaluate(path => location.assign(`#${path}`), path)
 
 test(
-  'a German manager opens a ticket, and saves a report in every form',
+  'a German manager opens a ticket and saves a report in every format',
   onlyIn('desktop', reason, journey),
   async ({ till }) => {
     const counter = await openCounter(till, 'manager')
@@ -55,7 +55,7 @@ test(
       ).toEqual([255, true])
     }
 
-    // The library packs a long workbook in a worker.
+    // The library compresses a large workbook in a worker.
     await page.getByRole('link', { name: catalogues.de.reportsText.pages.orders }).last().click()
     await expect(
       page.getByRole('heading', { name: catalogues.de.booksText.reports.orders.question }),
@@ -67,11 +67,11 @@ test(
 )
 
 test(
-  'whatever cannot leave the page, a dialog says why',
+  'a dialog explains every failure to save, print or open a file',
   onlyIn('desktop', reason),
   async ({ till, startTill }) => {
     const folder = await testFolder('files-')
-    // Chromium cannot name a Greek file in this locale, and finds no printer at this address.
+    // In this locale Chromium cannot create a Greek file name, and there is no printer at this address.
     const env = { LC_ALL: 'C', CUPS_SERVER: join(folder, 'no-printers.sock') }
     const { page } = await openCounter(await startTill({ endpoints: till.endpoints, env }), 'manager')
     const app = appOf(page)
@@ -88,7 +88,7 @@ test(
     await goTo(page, `${personPath('maura')}/export`)
     const save = page.getByRole('button', { name: 'Save as JSON' })
 
-    await test.step('a cancelled dialog, and a folder that cannot be written', async () => {
+    await test.step('a cancelled dialog and a read-only folder', async () => {
       await save.click()
       await dialogs.answer(/^Save .*person-.*\.json$/)
       await expect(page.getByText(/^person-.*\.json was not saved\.$/)).toBeVisible()
@@ -103,7 +103,7 @@ test(
       expect(await content('Μάουρα.json')()).toContain('Maura Cotter')
     })
 
-    await test.step('a name without its ending gets it, and no file is replaced unasked', async () => {
+    await test.step('a missing extension is added, and no file is overwritten without confirmation', async () => {
       await download('text/csv', 'saved', 'sales.csv')
       await dialogs.answer(/^Save /, join(folder, 'sales 24.12'))
       await expect.poll(content('sales 24.12.csv')).toBe('%PDF-')
@@ -114,7 +114,7 @@ test(
       expect(await content('Μάουρα.json')()).toContain('Maura Cotter')
     })
 
-    await test.step('a Greek name in the folder of the last file, and a file that is refused', async () => {
+    await test.step('a Greek file name in the last-used folder, and a rejected file', async () => {
       await download('text/csv', 'saved', 'αναφορά.csv')
       await dialogs.answer(/files-\w+.αναφορά\.csv$/)
       await download('application/x-sh', 'saved', 'report.sh')
@@ -129,7 +129,7 @@ test(
       await expect.poll(content('page.pdf')).toMatch(/^%PDF-/)
     })
 
-    await test.step('no program for documents or folders', async () => {
+    await test.step('no application to open documents or folders', async () => {
       await inMain(app, (_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
       await download('application/pdf', 'shown', 'tickets.pdf')
       await dialogs.answer(/^tickets\.pdf could not be opened\. .* no PDF viewer/, 'Save…')

@@ -21,7 +21,7 @@ async function openBackups(till: TillDriver): Promise<Page> {
 }
 
 test(
-  'every folder and file setting has the system’s picker',
+  'every folder and file setting offers the system picker',
   onlyIn('desktop', 'a browser cannot name a path'),
   async ({ startTill }) => {
     const page = await openBackups(await startTill({ demo: true, nodes: 1 }))
@@ -35,7 +35,7 @@ test(
       await expect(field).toHaveValue(path ?? /backups$/)
     }
 
-    // The picker opens at the present folder, and cancelling keeps that.
+    // The picker opens at the current folder, and cancelling leaves it unchanged.
     await pick('Folder', /^openDirectory .*backups$/)
     await pick('Folder', /^openDirectory/, folder)
     await page.keyboard.press('Enter')
@@ -65,7 +65,7 @@ test(
 )
 
 test(
-  'a typed path may be quoted, and one that is not a full path of this system is refused',
+  'a typed path may be quoted, and is rejected unless it is an absolute path for this system',
   onlyIn('browser', 'the desktop reads a typed path in the same way'),
   async ({ till, startTill }) => {
     const page = await openBackups(await startTill({ endpoints: till.endpoints }))
@@ -90,7 +90,7 @@ test(
   },
 )
 
-test('a USB drive is listed while it is plugged in, and takes a backup', async ({ startTill }) => {
+test('a USB drive is listed while it is plugged in, and can store a backup', async ({ startTill }) => {
   test.skip(!mayMount, 'only root can mount a drive')
   using drive = makeUsbDrive()
   const page = await openBackups(await startTill({ demo: true, nodes: 1 }))

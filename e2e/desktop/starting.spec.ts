@@ -18,14 +18,14 @@ const debugging = '--remote-debugging-port=0'
 
 async function windowsOf(start: ReturnType<typeof npmStart>) {
   const address = await start.says(/DevTools listening on ws:(\/\/[^/]+)\//)
-  // Playwright may wait for ever for a page that begins to load while it connects.
+  // Playwright can hang on a page that starts loading while it is connecting.
   const listed = async () => (await fetch(`http:${address}/json/list`)).text()
   await expect.poll(listed, { timeout: 90_000 }).toContain('"title": "TickETCD')
   const browser = await chromium.connectOverCDP(`http:${address}`, { timeout: 90_000 })
   return () => browser.contexts()[0]?.pages() ?? []
 }
 
-test('npm start opens a window in which a cashier sells, and which contacts no server', desktop, async () => {
+test('npm start opens a window where a cashier can sell, without contacting any server', desktop, async () => {
   const dataDir = await testFolder('till-')
   const netLog = join(dataDir, 'net-log.json')
   const flags = ['--data-dir', dataDir, '--demo', '--nodes', '1']
@@ -35,7 +35,7 @@ test('npm start opens a window in which a cashier sells, and which contacts no s
   if (!page) throw new Error('The window is gone')
   await new SignInPage(page).signInAs('cashier')
   const counter = new CounterPage(atHandSpeed(page))
-  // This till runs on the real clock, so it sells for the run's last night, which is ahead at any hour.
+  // This till uses the real clock, so sell the last night of the run, which is always in the future.
   await page
     .getByRole('option', { name: /, The Salt Road,/ })
     .last()
@@ -44,13 +44,13 @@ test('npm start opens a window in which a cashier sells, and which contacts no s
   for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
   await counter.orderNumber()
 
-  await test.step('a wrong flag gets a sentence', async () => {
+  await test.step('an invalid flag produces a readable error', async () => {
     await using wrong = npmStart([...flags, '--nodes', '2'])
     await wrong.says(/--nodes takes 1, 3 or 5, not "2"\./)
     expect(await wrong.ended).toBe(1)
   })
 
-  await test.step('a second start opens a second window of the first', async () => {
+  await test.step('a second launch opens another window in the first instance', async () => {
     await using second = npmStart(flags)
     expect(await second.ended).toBe(0)
     await expect.poll(() => pages().length).toBe(2)
@@ -62,12 +62,12 @@ test('npm start opens a window in which a cashier sells, and which contacts no s
   expect(JSON.stringify(events).match(/(https?|wss?):\/\/[^"]+|wpad/g)).toBeNull()
 })
 
-test('where no window can be drawn, npm start says so and runs the browser host', desktop, async () => {
+test('npm start reports when it cannot open a window, and falls back to the browser host', desktop, async () => {
   test.skip(process.platform !== 'linux', 'it breaks the display and the page’s process as only Linux allows')
   const folder = await testFolder('broken-')
   const browser = join(folder, 'browser')
   await writeFile(browser, '#!/bin/sh\necho "$@" > "$0.args"\n', { mode: 0o755 })
-  // A runtime that is named gets its first try with the graphics card.
+  // An explicitly configured runtime is first tried with GPU acceleration.
   const env = {
     ELECTRON_OVERRIDE_DIST_PATH: dirname(installedElectron()?.command ?? ''),
     TICKETCD_BROWSER: browser,
@@ -81,13 +81,13 @@ test('where no window can be drawn, npm start says so and runs the browser host'
     expect(await readRunning(dataDir)).toMatchObject({ host: 'browser' })
   }
 
-  await test.step('a display that is gone', async () => {
+  await test.step('an unavailable display', async () => {
     const dataDir = join(folder, 'no-display')
     await using start = npmStart(flags(dataDir), { ...env, DISPLAY: ':4711', WAYLAND_DISPLAY: '' })
     await expectBrowser(start, dataDir, /opens in a browser\. The display .* For the desktop window/)
   })
 
-  await test.step('a page that keeps dying', async () => {
+  await test.step('a page that keeps crashing', async () => {
     const dataDir = join(folder, 'dying')
     await using start = npmStart(flags(dataDir), env)
     const killing = setInterval(() => killPagesOf(dataDir), 500)
@@ -97,7 +97,7 @@ test('where no window can be drawn, npm start says so and runs the browser host'
   })
 })
 
-/** Kills the pages of the application that has this data folder: those of its processes that have a compositor's thread. */
+/** Kills the renderer processes (those with a compositor thread) of the application that uses this data folder. */
 async function killPagesOf(dataDir: string): Promise<void> {
   const running = await readRunning(dataDir)
   if (running?.host !== 'desktop') return

@@ -16,7 +16,7 @@ import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
-/** The paid orders of adults for a performance, with the codes that this till would print. */
+/** The paid orders of adult tickets for a performance, with the codes that this till would print. */
 async function partiesAt({ endpoints, dataDir }: TillDriver, eventId: string) {
   const kept = keptIn(dataDir)
   const signer = createSigner((await kept.terminalId.read()) ?? '', (await kept.ticketKey.read()) ?? '')
@@ -44,7 +44,7 @@ async function partiesAt({ endpoints, dataDir }: TillDriver, eventId: string) {
 const lightOf = (page: Page) => page.getByRole('status', { name: 'Door' })
 const shows = (page: Page, word: string) => expect(lightOf(page).getByRole('heading')).toHaveText(word)
 
-/** From a scanner's Enter to the frame that has the green. */
+/** Measures the time from the scanner's Enter to the first frame that shows green. */
 async function greenAfterMs(code: string): Promise<number> {
   const keys = [...code, 'Enter'].map(key => new KeyboardEvent('keydown', { key, bubbles: true }))
   for (const key of keys) document.body.dispatchEvent(key)
@@ -65,7 +65,7 @@ async function timeScans(page: Page, parties: { codes: string[] }[], how: string
   process.stdout.write(`From scan to colour ${how}: p95 ${p95} ms, of ${took.join(' ')}\n`)
 }
 
-/** Scans in the moment in which the door's screen appears. */
+/** Scans a code the moment the door screen appears. */
 function scanAtFirstSight(code: string): void {
   new MutationObserver((_, observer) => {
     if (!document.querySelector('[data-light=ready]')) return
@@ -76,7 +76,7 @@ function scanAtFirstSight(code: string): void {
 }
 
 test(
-  'a door keeps a question that F8 leaves, takes a scan as it opens, and goes on without the cluster',
+  'the door saves its question on F8, accepts a scan while opening, and keeps working without the cluster',
   inSoak,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
@@ -104,7 +104,7 @@ test(
   },
 )
 
-test('an usher scans, overrules and finds a party by keyboard, and a phone helps until the door closes', async ({
+test('an usher scans, overrides and finds a party by keyboard, and a phone can scan until the door closes', async ({
   till,
 }) => {
   const counter = await openCounter(till)
@@ -133,7 +133,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await page.keyboard.type(second?.number ?? '')
   await press('Enter')
   await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
-  // The next search lets nobody in.
+  // The next search does not admit anyone.
   await page.keyboard.type('1F')
   await expect(page.getByLabel(doorText.find.label)).toHaveValue('1F')
   await page.getByLabel(doorText.find.label).fill(second?.number ?? '')
@@ -172,7 +172,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await expect(page.getByRole('row', { name: /Admitted twice.*let in anyway · Nora / })).toBeVisible()
 })
 
-test('Tonight chooses a card by its title, and keeps its day', async ({ counter: { page } }) => {
+test('Front of house selects a card by its title, and remembers the chosen day', async ({ counter: { page } }) => {
   const tonight = page.getByRole('link', { name: 'Front of house' })
   const day = page.getByRole('heading', { level: 1, name: /\d/ })
   await tonight.click()

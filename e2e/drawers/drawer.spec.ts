@@ -13,7 +13,7 @@ import { SignInPage } from '../pages/sign-in-page'
 const column = (...figures: string[]) => figures.flatMap(figure => [...figure, 'Enter'])
 
 test(
-  'a drawer opens, is handed over, counted and approved, each within its keys',
+  'a drawer is opened, handed over, counted and approved, each within its key-press budget',
   journey,
   async ({ startTill }) => {
     await using printer = await startFakePrinter()
@@ -38,7 +38,7 @@ test(
     }
     await counter.openEvent('Night Freight')
 
-    await test.step('cash asks for the shift, refuses a negative float, and then sells the same basket', async () => {
+    await test.step('a cash sale prompts for a shift, rejects a negative float, and then sells the same basket', async () => {
       await press('F1', 'F1', '5', '0', 'Enter')
       await expect(page.getByLabel('Float')).toBeFocused()
       await expect(counter.basket).toContainText('2 tickets')
@@ -50,7 +50,7 @@ test(
       await expect(line).toContainText('Drawer 1')
     })
 
-    await test.step('one key takes the tray out, one puts it in, and two open it without a sale', async () => {
+    await test.step('one key takes the tray out, one puts it back, and two open the drawer without a sale', async () => {
       await press('Alt+s')
       await expect(line).toContainText('No drawer')
       await press('Alt+s')
@@ -69,7 +69,7 @@ test(
       await expect(line).toContainText('Drawer 2')
     })
 
-    await test.step('the count refuses letters, survives a reload, and names the sale that is missing', async () => {
+    await test.step('the count rejects letters, survives a reload, and identifies the missing sale', async () => {
       await page.getByRole('link', { name: 'Cash drawer', exact: true }).click()
       await page.getByRole('link', { name: /^Drawer 1/ }).click()
       await press('Alt+c')
@@ -85,12 +85,12 @@ test(
       await expect(page).toHaveURL(/#\/orders\//)
       await page.goBack()
       await expect(page.getByText('€16.00 short')).toBeVisible()
-      // Enter, however often, closes nothing.
+      // Pressing Enter repeatedly never closes the shift.
       await press('Enter', 'Enter', 'Alt+z', 'Enter', 'Enter')
       await expect(page.getByText('There is a difference, and you have not added a note.')).toBeVisible()
     })
 
-    await test.step('a full column is on paper within 40 keys', async () => {
+    await test.step('a count of every denomination is entered and printed within 40 key presses', async () => {
       await press('F2')
       const counted = await press(
         ...column('', '1', '2', '3', '4', '12', '15', '20', '25', '26', '20', '14', '12'),
@@ -100,7 +100,7 @@ test(
       await expect(page.getByText('Z report 25 has been printed')).toBeVisible()
     })
 
-    await test.step('a manager approves it, and its rest is the next float', async () => {
+    await test.step('a manager approves it, and the remaining cash becomes the next float', async () => {
       await office.getByRole('link', { name: 'Cash drawer', exact: true }).click()
       await office.getByRole('link', { name: /Z 25/ }).click()
       await office.getByRole('button', { name: 'Approve' }).click()
@@ -112,7 +112,7 @@ test(
       await expect(line).toContainText('Drawer 1')
     })
 
-    await test.step('a refund in cash asks for the paused tray, and one Enter carries it out', async () => {
+    await test.step('a cash refund asks for the paused tray, and one Enter completes it', async () => {
       await press('Alt+s')
       await expect(line).toContainText('No drawer')
       await counter.lastSale.getByRole('link').click()
@@ -122,7 +122,7 @@ test(
       await expect(page.getByText(/\d voided/).first()).toBeVisible()
     })
 
-    await test.step('a closing with cash, vouchers and the card machine is on paper within 55 keys', async () => {
+    await test.step('a cash-up with cash, vouchers and the card terminal is printed within 55 key presses', async () => {
       const keys = connectTo(till.endpoints)
       const voucher = keyspace.voucher.encode({
         name: 'Friends',
@@ -150,7 +150,7 @@ test(
   },
 )
 
-test('a card that is answered from the count is on that shift’s report', inSoak, async ({ startTill }) => {
+test('a card payment confirmed during the count appears on that shift’s report', inSoak, async ({ startTill }) => {
   const till = await startTill({ demo: true, nodes: 1 })
   const counter = await openCounter(till)
   const { page, tender } = counter
@@ -185,7 +185,7 @@ test('a card that is answered from the count is on that shift’s report', inSoa
   await expect(page.getByRole('main')).toContainText('By card€16.00')
 })
 
-test('a doubted sum is typed over, and what was not done is said', inSoak, async ({ startTill }) => {
+test('a queried amount can be typed over, and an abandoned action is reported', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
   const { page } = counter
   const { press } = countKeys(page)
@@ -231,7 +231,7 @@ test('a doubted sum is typed over, and what was not done is said', inSoak, async
 })
 
 test(
-  'a card refund that is left due shows at cash-up, and is no difference when it is paid later',
+  'an outstanding card refund shows at cash-up, and causes no discrepancy when it is paid later',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })
@@ -283,7 +283,7 @@ test(
     await new SignInPage(office).signInAs('manager')
     await office.getByRole('link', { name: 'Reports' }).click()
     await office.getByRole('link', { name: 'The day' }).click()
-    // In the morning, the page opens with the day before.
+    // In the morning, the page opens on the previous day.
     await office.getByRole('button', { name: /^The day after/ }).waitFor({ timeout: 30_000 })
     await office.keyboard.press('Alt+PageDown')
     await expect(office.getByText('was counted, €16.00 was paid back to cards')).toBeVisible({

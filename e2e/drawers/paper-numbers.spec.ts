@@ -7,13 +7,13 @@ import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'a cashier types the last numbers on paper, and the day and the proof name what is missing',
+  'a cashier enters the last printed numbers, and the daily reconciliation and integrity check list what is missing',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })
     const { page } = await openCounter(till)
     const keys = connectTo(till.endpoints)
-    // This is what a restore leaves of a till that is off.
+    // The state that a restore leaves for a till that is switched off.
     const absent = {
       terminalId: 'T09',
       name: 'Foyer',

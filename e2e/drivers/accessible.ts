@@ -2,14 +2,15 @@ import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { soaking } from '../../electron/tools/testing/seed'
 
-/** The rules whose outcome depends on colours. A theme changes nothing else. */
+/** The rules that depend on colour, which is the only thing a theme changes. */
 const colourRules = ['color-contrast', 'link-in-text-block']
 
 /**
- * Expects the page to pass all axe rules. The dark theme is checked too for a main screen, and for all in the soak.
+ * Expects the page to pass all axe rules. Also checks the dark theme for main screens, and for every screen in the soak
+ * test.
  *
- * The page has no frames, so axe runs in the page alone (its other mode opens a second page for each run). It reports
- * violations only, because describing the passes takes longer than finding the violations.
+ * The page has no frames, so axe runs in the page itself (its other mode opens a second page for each run). It reports
+ * only violations, because describing the passes takes longer than finding the violations.
  */
 export async function expectAccessible(page: Page, { isMain = false } = {}): Promise<void> {
   const inBothThemes = isMain || soaking
@@ -26,13 +27,19 @@ export async function expectAccessible(page: Page, { isMain = false } = {}): Pro
   }
 }
 
-/** Sends axe's script only to a page that lacks it: compiling its megabyte takes longer than a check. */
+/**
+ * Injects the axe script only if the page does not have it yet, because compiling its megabyte of code takes longer than
+ * a check.
+ */
 async function axeIn(page: Page): Promise<AxeBuilder> {
   const isThere = await page.evaluate(() => 'axe' in window)
   return new AxeBuilder({ page, ...(isThere && { axeSource: ';' }) })
 }
 
-/** Waits for colour transitions (a theme change, a button being enabled): colours in between do not count. */
+/**
+ * Waits for colour transitions to finish (a theme change, a button being enabled), so that intermediate colours are not
+ * checked.
+ */
 async function coloursArrived(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const transitions = document.getAnimations().filter(animation => animation instanceof CSSTransition)

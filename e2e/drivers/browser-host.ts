@@ -11,7 +11,7 @@ const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js'
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
 const headlessShell = '/usr/bin/chromium-headless-shell'
 
-/** Chromium loads pages of its own for each window, such as its address bar's. They cost nearly as much as ours. */
+/** Chromium loads internal pages for each window, such as the address bar's. They cost nearly as much as our own page. */
 const offForSpeed = [
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
@@ -21,7 +21,7 @@ const offForSpeed = [
   'SpareRendererForSitePerProcess',
 ]
 
-/** Our `--disable-features` replaces Playwright's, so it repeats that list. */
+/** Our `--disable-features` overrides Playwright's, so Playwright's list is repeated here. */
 const offByPlaywright = [
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
@@ -45,8 +45,8 @@ const offByPlaywright = [
 export const launchBrowser = (): Promise<Browser> => launchFirstOf(installed)
 
 /**
- * Like `launchBrowser`, but prefers Chromium's headless shell: the same engine without a browser's own windows, which
- * opens a page for two thirds of the work. Measurements use the whole browser, as people do.
+ * Like `launchBrowser`, but prefers Chromium's headless shell. It is the same engine without the browser UI, and opens a
+ * page with two thirds of the work. Measurements use the full browser, as real users do.
  */
 export const launchLightBrowser = (): Promise<Browser> => launchFirstOf([headlessShell, ...installed])
 
@@ -54,18 +54,18 @@ function launchFirstOf(programs: string[]): Promise<Browser> {
   const executablePath = process.env.TICKETCD_BROWSER ?? programs.find(path => existsSync(path))
   return chromium.launch({
     ...(executablePath && { executablePath }),
-    // Chromium refuses its sandbox to root.
+    // Chromium's sandbox does not work when running as root.
     chromiumSandbox: process.getuid?.() !== 0,
     args: [
       `--disable-features=${[...offByPlaywright, ...offForSpeed]}`,
       ...['--disable-background-networking', '--disable-component-update', '--disable-sync'],
-      // Letters are drawn alike wherever the same fonts are, whatever the desktop prefers.
+      // Render text identically wherever the same fonts are installed, regardless of desktop settings.
       ...['--font-render-hinting=none', '--disable-lcd-text'],
     ],
   })
 }
 
-/** Starts the built browser host without a window; its windows are pages of `browser`. */
+/** Starts the built browser host without opening a window. Its windows are pages in `browser`. */
 export async function startBrowserTill(
   browser: Browser,
   dataDir: string,
@@ -76,7 +76,7 @@ export async function startBrowserTill(
   const headless = isAttended ? [] : ['--headless']
   const child = spawn(process.execPath, [hostScript, ...headless, ...flagsOf(dataDir, options)], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // Without a display the host prints the page's address and opens no window.
+    // Without a display, the host prints the page's URL instead of opening a window.
     env: {
       ...process.env,
       ...options.env,
@@ -107,7 +107,7 @@ export async function startBrowserTill(
       child.kill('SIGTERM')
       await ended
     },
-    // A process that has ended ignores signals, so `stop` after `kill` does nothing.
+    // Signals to an exited process are ignored, so `stop` after `kill` is a no-op.
     async kill() {
       child.kill('SIGKILL')
       await ended
@@ -115,7 +115,7 @@ export async function startBrowserTill(
   }
 }
 
-/** Reads the host's first line. If the host ends without printing it, the error includes its stderr. */
+/** Reads the host's first line of output. If the host exits without printing it, the error includes its stderr. */
 async function announced(child: ChildProcess): Promise<{ url: string; endpoints: string[] }> {
   let said = ''
   child.stderr?.on('data', (bytes: Buffer) => {

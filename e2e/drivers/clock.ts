@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill'
 import { type Clock, systemClock } from '../../electron/platform/clock'
 import type { TillDriverOptions } from './till'
 
-/** The last time that it was half past eight in the evening in the demo venue. */
+/** The most recent 8.30 pm in the demo venue's time zone. */
 function lastEveningMs(): number {
   const here = Temporal.Now.zonedDateTimeISO('Europe/Dublin')
   const today = here.withPlainTime('20:30')
@@ -11,24 +11,24 @@ function lastEveningMs(): number {
 }
 
 /**
- * Added to the clocks of the specs' tills, so that every run begins at the same time of day: two hours before "Night
- * Freight", and far from midnight. It is never positive, because TLS checks the tills' certificates by the real clock.
+ * Added to the test tills' clocks so that every run starts at the same time of day: two hours before "Night Freight", and
+ * well away from midnight. It is never positive, because TLS validates the tills' certificates against the real clock.
  */
 export const eveningShiftMs = lastEveningMs() - Date.now()
 
-/** The time at the specs' tills. */
+/** The current time on the test tills. */
 export const tillsNow = (): number => Date.now() + eveningShiftMs
 
-/** What is added to the clock of a till that starts now with these options. */
+/** The clock offset for a till started now with these options. */
 export const shiftOf = ({ now, clockShiftMs = 0 }: TillDriverOptions): number =>
   now === undefined ? clockShiftMs : Date.parse(now) - Date.now()
 
-/** For a terminal that a spec runs in its own process, beside those tills. */
+/** The clock for a terminal that a spec runs in-process, alongside the test tills. */
 export const tillsClock: Clock = { ...systemClock, now: tillsNow }
 
 /**
- * Shifts the wall clock of the process or page that runs it. Durations stay true: the application measures them on the
- * monotonic clock.
+ * Shifts the wall clock of the process or page that runs it. Durations are unaffected, because the application measures
+ * them on the monotonic clock.
  */
 export function shiftClock(shiftMs: number): void {
   const realNow = Date.now
@@ -40,7 +40,7 @@ export function shiftClock(shiftMs: number): void {
   })
 }
 
-/** The `NODE_OPTIONS` that shift the clocks of a Node process and of all that it starts. */
+/** The `NODE_OPTIONS` that shift the clock of a Node process and all its descendants. */
 export function nodeOptionsFor(shiftMs: number): string {
   const script = encodeURIComponent(`(${shiftClock})(${shiftMs})`)
   return `${process.env.NODE_OPTIONS ?? ''} --import=data:text/javascript,${script}`

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-/** Presses keys and clicks in a page, and counts both, for tests that limit their number. */
+/** Sends key presses and clicks to a page and counts them, for tests with an input budget. */
 export function countKeys(page: Page) {
   let pressed = 0
   return {

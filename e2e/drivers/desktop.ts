@@ -14,13 +14,13 @@ export interface DesktopTill extends TillDriver {
   readonly app: ElectronApplication
 }
 
-/** The application of each window that a desktop till has opened. */
+/** Maps each window opened by a desktop till to its application. */
 const apps = new WeakMap<Page, ElectronApplication>()
 
 /** The Electron application that shows `page`; undefined in the browser host. */
 export const desktopOf = (page: Page): ElectronApplication | undefined => apps.get(page)
 
-/** Starts the built application on Electron's runtime. `openWindow` first gives the window that the start opens. */
+/** Starts the built application in Electron. The first call to `openWindow` returns the window opened at start-up. */
 export async function startDesktopTill(dataDir: string, options: TillDriverOptions): Promise<DesktopTill> {
   const runtime = installedElectron()
   if (!runtime) throw new Error("Electron's runtime is not installed: `npm test` fetches it")
@@ -35,7 +35,7 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
       project,
       ...flagsOf(dataDir, options),
     ],
-    // Otherwise Playwright takes the sandbox away from every user.
+    // Otherwise Playwright disables the sandbox for every user.
     chromiumSandbox: true,
     env: { ...process.env, LANGUAGE: 'en_GB', ...options.env },
   })
@@ -45,7 +45,7 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
   let first: Page | undefined = await app.firstWindow()
   if (now !== undefined) await context.clock.setFixedTime(now)
   else if (shiftMs) await context.addInitScript(shiftClock, shiftMs)
-  // A window without a page stays open, so that a spec can close its windows as it does in the browser host.
+  // Keep an empty window open, so that a spec can close all its windows as it does in the browser host.
   if (!endsWithLastWindow) await inMain(app, ({ BaseWindow }) => void new BaseWindow({ show: false }))
 
   async function nextWindow(): Promise<Page> {
@@ -53,7 +53,7 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
     first = undefined
     if (page) {
       await page.waitForURL(/^app:|^http:/)
-      // It began to load before its clock was set.
+      // The page started loading before its clock was set.
       if (shiftMs) await page.reload()
       return page
     }
@@ -79,13 +79,13 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
     },
     async closeWindows() {
       const [last] = context.pages().slice(-1)
-      // All windows of one Electron share this store, and a new context of the browser has an empty one.
+      // All windows in an Electron instance share this storage, whereas a new browser context starts empty.
       if (last) await inMain(app, ({ session }) => session.defaultSession.clearStorageData())
       for (const page of context.pages()) await page.close()
     },
     async stop() {
       if (main.exitCode === null && main.signalCode === null) {
-        // Playwright quits as a user does, and the till would ask first. The process may exit before it answers.
+        // Playwright quits the way a user does, so the till would prompt first. The process may exit before it responds.
         await inMain(app, ({ powerMonitor }) => void powerMonitor.emit('shutdown')).catch(() => {})
         await app.close()
       }
@@ -102,11 +102,11 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
 async function firstScript(dataDir: string, shiftMs: number): Promise<string> {
   const path = join(dataDir, 'before-the-application.cjs')
   const lines = [
-    // Where there is no virtual display, the windows must not take the focus from whoever runs the tests.
+    // Without a virtual display, the windows must not steal focus from the person running the tests.
     "require('electron').app.on('browser-window-created', (_, window) => (window.show = window.showInactive))",
     "require('electron').app.dock?.hide()",
     `;(${shiftClock})(${shiftMs})`,
-    // The processes that the till starts get the same clock.
+    // The till's child processes get the same clock.
     `process.env.NODE_OPTIONS = ${JSON.stringify(nodeOptionsFor(shiftMs))}`,
   ]
   await mkdir(dataDir, { recursive: true })

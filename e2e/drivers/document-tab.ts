@@ -9,14 +9,14 @@ import { fileAt, type SavedFile, savedFile, testFolder } from './saved-file'
 export async function expectDocumentTab(page: Page, act: () => Promise<unknown>): Promise<void> {
   if (desktopOf(page)) return void (await shownDocument(page, act))
   let downloaded: string | undefined
-  // A browser without a viewer downloads what the tab was given.
+  // A browser without a PDF viewer downloads the document instead.
   page.once('download', download => (downloaded = download.url()))
   const [tab] = await Promise.all([page.waitForEvent('popup'), act()])
   await expect.poll(() => downloaded ?? tab.url()).toMatch(/^blob:/)
   await tab.close()
 }
 
-/** The PDF that `act` shows. A browser is refused the tab, so that the page downloads the document under its name. */
+/** The PDF that `act` opens. In a browser the new tab is blocked, so that the page downloads the document with its file name. */
 export async function shownDocument(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
   const app = desktopOf(page)
   const document = await (app ? handedToViewer(app, act) : withoutTab(page, act))
@@ -35,7 +35,7 @@ async function withoutTab(page: Page, act: () => Promise<unknown>): Promise<Save
   return savedFile(page, act)
 }
 
-/** Puts a viewer in the place of the system's, which only notes the document's path. */
+/** Replaces the system viewer with a stub that only records the document's path. */
 async function handedToViewer(app: ElectronApplication, act: () => Promise<unknown>): Promise<SavedFile> {
   const folder = await testFolder('viewer-')
   const note = join(folder, 'xdg-open.path')

@@ -9,7 +9,7 @@ export function appOf(page: Page): ElectronApplication {
   return app
 }
 
-/** The system's dialogs, which no page contains. Each stays open until the spec answers it. */
+/** Stubs the native dialogs, which are outside any page. Each stays open until the spec answers it. */
 export async function systemDialogs(app: ElectronApplication) {
   const open = await keptInMain(app, ({ dialog }) => {
     const open: { says: string; answer(choice: string | undefined): void }[] = []
@@ -36,7 +36,7 @@ export async function systemDialogs(app: ElectronApplication) {
   const saying = () => open(open => open.map(({ says }) => says))
   return {
     saying,
-    /** Waits for a dialog that says this, and presses a button or names a path. Without a choice, it cancels a picker. */
+    /** Waits for a dialog with this text, then presses a button or chooses a path. Without a choice, it cancels a picker. */
     async answer(says: RegExp, choice?: string) {
       await expect.poll(saying).toEqual([expect.stringMatching(says)])
       await open((open, choice) => void setTimeout(open.splice(0)[0]?.answer ?? String, 0, choice), choice)
@@ -44,7 +44,7 @@ export async function systemDialogs(app: ElectronApplication) {
   }
 }
 
-/** Chooses an item of the application's menu. */
+/** Chooses an item from the application menu. */
 export const chooseInMenu = (app: ElectronApplication, label: string): Promise<void> =>
   inMain(
     app,
@@ -57,15 +57,15 @@ export const chooseInMenu = (app: ElectronApplication, label: string): Promise<v
     label,
   )
 
-/** Closes the page's window as its own button does. `page.close()` would not let the page object. */
+/** Closes the page's window as its close button would. `page.close()` would give the page no chance to prevent it. */
 export async function closeWindow(page: Page): Promise<void> {
-  // Otherwise Playwright answers the page's objection in the application's place.
+  // Otherwise Playwright, rather than the application, handles the page's unload prompt.
   page.on('dialog', () => {})
   const window = await windowOf(appOf(page), page)
   await window(window => void setTimeout(() => window.close()))
 }
 
-/** The exit status of the application, once it has ended. Call it while the application runs. */
+/** Resolves to the application's exit status. Call it while the application is still running. */
 export function exitOf(app: ElectronApplication): Promise<number | null> {
   return new Promise(resolve => app.process().once('exit', resolve))
 }

@@ -8,16 +8,17 @@ import { loopback } from '../../electron/cluster/etcd/local/ports'
 import { type DataDir, temporaryDataDir } from './till'
 
 /**
- * A data folder that is filled once and then copied, which is much quicker than filling it again. A node's data names its
- * ports and a till's record names its path, so there is one copy at a time, always at the same place.
+ * A data folder that is populated once and then copied, which is much faster than populating it again. A node's data
+ * includes its ports and a till's record includes its path, so only one copy can exist at a time, always at the same
+ * path.
  */
 export interface FilledFolder {
-  /** A fresh copy; undefined while the last one is in use. */
+  /** A fresh copy, or undefined while the previous one is in use. */
   lend(): Promise<DataDir | undefined>
   remove(): Promise<void>
 }
 
-/** @param fill starts a till in the folder, and ends it when the folder is filled */
+/** @param fill starts a till in the folder, and stops it once the folder is populated */
 export function filledFolder(fill: (dataDir: string) => Promise<void>): FilledFolder {
   let made: Awaited<ReturnType<typeof make>> | undefined
   let freePorts: (() => Promise<void>) | undefined
@@ -56,10 +57,10 @@ export function filledFolder(fill: (dataDir: string) => Promise<void>): FilledFo
   }
 }
 
-/** Listens on the ports, so that no other worker's cluster draws them. @returns a function that frees them */
+/** Listens on the ports so that no other worker's cluster picks them. @returns a function that releases them */
 async function hold(ports: number[]): Promise<() => Promise<void>> {
   const servers = ports.map(port => createServer(socket => socket.destroy()).listen(port, loopback))
-  // The node of a killed till may still have a port. It is then free again for the next copy.
+  // A killed till's node may still hold a port. That port will be free again by the next copy.
   await Promise.allSettled(servers.map(server => once(server, 'listening')))
   return async () => {
     for (const server of servers.splice(0)) await new Promise(resolve => server.close(resolve))

@@ -3,7 +3,7 @@ import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
 import type { TillDriver } from './till'
 
-/** Stores a gift card of €25. @returns the connection, which the caller closes */
+/** Stores a €25 gift card. @returns the connection, which the caller must close */
 export async function giveGiftCard(till: TillDriver, code = 'GIFT-25') {
   const keys = connectTo(till.endpoints)
   const gift = { balanceMinor: 25_00, issuedMinor: 25_00, currency: 'EUR' }

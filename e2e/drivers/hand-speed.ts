@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** The gap between a practised typist's keys. The page takes much faster keys for a barcode scanner. */
+/** The gap between a practised typist's key presses. The page treats much faster input as a barcode scan. */
 const betweenKeysMs = 55
 
 /** Slows a page's keyboard to human speed, unless the caller passes its own `delay`. */
@@ -10,7 +10,8 @@ export function atHandSpeed(page: Page): Page {
   const type = keyboard.type.bind(keyboard)
   let last = ''
   keyboard.press = async (key, options) => {
-    // The till takes an Enter at once after these for a slip, and a spec needs no time to read. `pressTwice` makes that slip.
+    // The till treats an Enter straight after these keys as accidental, and a spec does not pause to read. Use
+    // `pressTwice` to test that case.
     if (key === 'Enter' && ['Enter', 'F9'].includes(last)) await press('Shift')
     last = key
     await press(key, options)
@@ -20,13 +21,13 @@ export function atHandSpeed(page: Page): Page {
   return page
 }
 
-/** A finger that bounces. */
+/** Simulates an accidental double press. */
 export const pressTwice = (page: Page, key: string) => pressInOneGo(page, [key, key])
 
-/** Types a text without a pause. */
+/** Types text without pausing. */
 export const typeInOneGo = (page: Page, text: string) => pressInOneGo(page, [...text])
 
-/** Each press carries its own time, so a busy computer cannot put a pause between them. */
+/** Each press has its own timestamp, so a busy computer cannot introduce a pause between them. */
 async function pressInOneGo(page: Page, keys: readonly string[]): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const begun = Date.now()

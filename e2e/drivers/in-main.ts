@@ -3,22 +3,22 @@ import type { ElectronApplication, JSHandle, Page } from '@playwright/test'
 type MainProcessCallback<Subject, Argument, Result> = (subject: Subject, argument: Argument) => Result | Promise<Result>
 
 /**
- * Playwright's `evaluate` interrupts a busy main process, and V8 may then collect the answer before it is sent. So the work
- * waits for the event loop's next turn, which holds on to the answer.
+ * Playwright's `evaluate` interrupts a busy main process, and V8 may then garbage-collect the result before it is sent.
+ * Deferring the work to the next turn of the event loop keeps the result alive.
  */
 function atNextTurn(work: MainProcessCallback<never, never, unknown>) {
   const source = `return new Promise(setImmediate).then(() => (${work})(...given))`
   return new Function('...given', source) as (...given: unknown[]) => never
 }
 
-/** Runs `work` in Electron's main process. Like a function for `evaluate`, it sees nothing but its arguments. */
+/** Runs `work` in Electron's main process. As with `evaluate`, the function can access only its arguments. */
 export const inMain = <Result, Argument = undefined>(
   app: ElectronApplication,
   work: MainProcessCallback<typeof import('electron'), Argument, Result>,
   argument?: Argument,
 ): Promise<Result> => app.evaluate(atNextTurn(work), argument)
 
-/** Something that stays in the main process; calling this runs `work` on it there. */
+/** A handle to a value in the main process. Calling it runs `work` on that value. */
 export type MainProcessHandle<Subject> = <Result, Argument = undefined>(
   work: MainProcessCallback<Subject, Argument, Result>,
   argument?: Argument,

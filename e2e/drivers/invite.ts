@@ -4,8 +4,8 @@ import { secondLine } from './second-line'
 import type { TillDriver } from './till'
 
 /**
- * Opens an invitation at 127.0.0.1, which the page does not offer, so that nothing is sent to the network.
- * @returns the code that the open page of the tills shows
+ * Opens an invitation on 127.0.0.1 (an option the page does not offer), so that nothing is sent over the network.
+ * @returns the code shown on the open tills page
  */
 export async function inviteOnLoopback(till: TillDriver, page: Page, { keepsData = false } = {}): Promise<string> {
   const line = await secondLine(till, page)

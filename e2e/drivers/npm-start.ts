@@ -5,7 +5,7 @@ import { expect } from '@playwright/test'
 
 const script = join(import.meta.dirname, '..', '..', 'resources', 'start', 'start.mjs')
 
-/** Runs the script of `npm start`. Disposing of it ends it as Ctrl+C would. */
+/** Runs the `npm start` script. Disposing of the result stops it as Ctrl+C would. */
 export function npmStart(args: readonly string[], environment: Record<string, string> = {}) {
   const env = { ...process.env, LANGUAGE: 'en_GB', ...environment }
   const child = spawn(process.execPath, [script, ...args], { env, stdio: ['ignore', 'pipe', 'pipe'] })
@@ -19,7 +19,7 @@ export function npmStart(args: readonly string[], environment: Record<string, st
   return {
     ended,
     stop,
-    /** Waits until it has printed this. @returns the first group, or else the whole match */
+    /** Waits for matching output. @returns the first capture group, or the whole match if there is none */
     async says(wanted: RegExp): Promise<string> {
       await expect.poll(() => output, { timeout: 90_000 }).toMatch(wanted)
       const [whole = '', group = whole] = wanted.exec(output) ?? []

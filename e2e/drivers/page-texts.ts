@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** Every text of a page that a person reads or hears, except code and what was typed. */
+/** All text on a page that is visible or read aloud, except code and user input. */
 export const textsOf = (page: Page): Promise<string[]> =>
   page.evaluate(() =>
     [...document.querySelectorAll('body *')]

@@ -5,14 +5,14 @@ import { type ElectronApplication, expect, type Page, test } from '@playwright/t
 import { desktopOf } from './desktop'
 import { keptInMain } from './in-main'
 
-/** A file that has left the page. */
+/** A file saved from the page. */
 export interface SavedFile {
   name: string
   path: string
   bytes: Buffer
 }
 
-/** The file that `act` saves. On the desktop, the save dialog is answered with the name that it proposes. */
+/** The file that `act` saves. On the desktop, accepts the name suggested by the save dialog. */
 export async function savedFile(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
   const app = desktopOf(page)
   if (app) return fileAt(await savedOnDesktop(app, act))
@@ -24,7 +24,7 @@ export async function fileAt(path: string, name = basename(path)): Promise<Saved
   return { name, path, bytes: await readFile(path) }
 }
 
-/** A new folder among the running test's results. */
+/** Creates a folder in the current test's output directory. */
 export const testFolder = (prefix: string): Promise<string> => mkdtemp(test.info().outputPath(prefix))
 
 async function savedOnDesktop(app: ElectronApplication, act: () => Promise<unknown>): Promise<string> {
@@ -48,7 +48,7 @@ async function savedOnDesktop(app: ElectronApplication, act: () => Promise<unkno
   await act()
   await expect.poll(() => seen(({ name }) => name), 'a save dialog').not.toBe('')
   const { name, received } = await seen(seen => seen)
-  // The application removes its own copy when the user's is whole.
+  // The application deletes its temporary copy once the user's file is complete.
   await expect.poll(() => existsSync(received)).toBe(false)
   return join(folder, name)
 }

@@ -2,15 +2,15 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
 import { keysOf, type Scanner, type ScannerKey } from '#shared/testing/scanner'
 
-/** Between two keys of a barcode scanner. */
+/** The gap between a barcode scanner's keystrokes. */
 const gapMs = 3
-/** No hand presses a key sooner after the beep. */
+/** The soonest that a person can press a key after the beep. */
 const beepMs = 60
 
 /**
- * Types a code as a barcode scanner does; unless told otherwise, with Enter after it. Sends all keys at once, each with
- * its own timestamp: on a busy machine, awaiting each key would be so slow that the page would take it for a person's.
- * With `lateMs`, all keys but the first reach the page so much later, as they do on a busy computer.
+ * Types a code as a barcode scanner does, followed by Enter by default. Sends all keys together, each with its own
+ * timestamp, because on a busy machine awaiting each key would be slow enough to look like human typing. With `lateMs`,
+ * every key after the first is delayed by that much, as happens on a busy computer.
  */
 export async function scan(
   page: Page,
@@ -36,7 +36,7 @@ export async function scan(
   await delay(Math.max(0, begun + keys.length * gapMs + beepMs - Date.now()))
 }
 
-/** Chromium submits a form and moves the focus by these numbers. */
+/** Chromium relies on these key codes to submit a form and move the focus. */
 const keyCodes: Record<string, number> = { Enter: 13, Tab: 9 }
 
 function eventOf({ key, code, shiftKey, ctrlKey, altKey }: ScannerKey) {

@@ -2,8 +2,8 @@ import type { CounterPage } from '../pages/counter-page'
 import type { brokenLine } from './broken-line'
 
 /**
- * Two windows click the same seat of the row they both show. The loser's request is held back until the winner has the
- * seat. That must be quick: a request that outlasts the write deadline ends with an unknown outcome.
+ * Two windows click the same seat in the row they both show. The loser's request is delayed until the winner has the
+ * seat. The delay must be short, because a request that misses the write deadline has an unknown outcome.
  */
 export async function raceForSeat(
   line: Awaited<ReturnType<typeof brokenLine>>,

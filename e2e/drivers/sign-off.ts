@@ -11,8 +11,8 @@ const idOf = ({ dataDir }: TillDriver) =>
     .catch(() => undefined)
 
 /**
- * Signs off for a till that has ended, in case it was killed or cut off. Otherwise `remaining` would report it as off
- * line a minute later, in the middle of another test.
+ * Signs off on behalf of a stopped till, in case it was killed or disconnected. Otherwise `remaining` would report it as
+ * offline a minute later, in the middle of another test.
  */
 export async function signOffFor(ended: TillDriver, remaining: TillDriver): Promise<void> {
   const terminalId = await idOf(ended)

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** Delays every further request from this page to the terminal by `delayMs`. @returns what ends the delay */
+/** Delays every subsequent request from this page to the terminal by `delayMs`. @returns a function that removes the delay */
 export async function slowLine(page: Page, delayMs: number): Promise<() => Promise<void>> {
   const line = await page.evaluateHandle(ms => {
     const delay = { ms }

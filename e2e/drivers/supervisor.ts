@@ -4,7 +4,7 @@ import { ManagePage } from '../pages/manage-page'
 import { demoPassword } from '../pages/sign-in-page'
 import type { TillDriver } from './till'
 
-/** The demo's manager chooses a PIN on a window of their own. */
+/** Sets the demo manager's PIN in a separate window. */
 export async function setPin(till: TillDriver, pin: string): Promise<void> {
   const { page } = await openCounter(till, 'manager')
   await new ManagePage(page).open('Your PIN')

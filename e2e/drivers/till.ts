@@ -18,11 +18,11 @@ export interface TillDriver {
   readonly endpoints: string[]
   readonly pid: number
   openWindow(options?: TillWindowOptions): Promise<Page>
-  /** Closes its windows, and forgets what they have stored. The till goes on. */
+  /** Closes its windows and clears their storage. The till keeps running. */
   closeWindows(): Promise<void>
-  /** Ends it as its user would. */
+  /** Stops the till as a user would. */
   stop(): Promise<void>
-  /** Kills its process, as a power cut would; its embedded cluster ends with it. */
+  /** Kills the till's process and its embedded cluster, as a power cut would. */
   kill(): Promise<void>
 }
 
@@ -30,18 +30,18 @@ export interface TillDriverOptions {
   /** Without endpoints, the till starts its own cluster. */
   endpoints?: string[]
   demo?: boolean
-  /** Its pages are the kiosk. */
+  /** Runs the till as a kiosk. */
   isWindow?: boolean
   /** The data folder of an earlier till, to restart that till. */
   dataDir?: string
   nodes?: 1 | 3 | 5
-  /** If the nodes do not start, the till asks a person in a window what to do. */
+  /** If the nodes fail to start, the till opens a window and asks the user what to do. */
   isAttended?: boolean
   /** The till's wall clock starts at this instant, and its windows' clocks are fixed at it. */
   now?: string
   /** Added to the clocks of the till and its windows, unless `now` is given. */
   clockShiftMs?: number
-  /** Desktop only: closing the last window does what it does for a user. */
+  /** Desktop only: closing the last window behaves as it does for a real user. */
   endsWithLastWindow?: boolean
   /** Added to the till's environment. */
   env?: Record<string, string>
@@ -49,7 +49,7 @@ export interface TillDriverOptions {
   hostScript?: string | undefined
 }
 
-/** The flags that a till of these options is started with. */
+/** The command-line flags for a till with these options. */
 export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: TillDriverOptions): string[] {
   return [
     ...['--data-dir', dataDir],
@@ -60,7 +60,7 @@ export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: T
   ]
 }
 
-/** A data folder, and how to remove it. */
+/** A data folder and a function to remove it. */
 export interface DataDir {
   dataDir: string
   remove(): Promise<void>

@@ -2,7 +2,7 @@ import { keyspace, prefixEnd } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
 import type { TillDriver } from './till'
 
-/** Follows all changes of orders, places and drawers from now on. */
+/** Watches all subsequent changes to orders, places and drawers. */
 export async function watchBooks(till: TillDriver) {
   const keys = connectTo(till.endpoints)
   const { revision } = await keys.range('a', 'b')

@@ -15,7 +15,7 @@ async function manager(till: TillDriver): Promise<ManagePage> {
 const end = (page: Page) => page.close()
 
 test(
-  'row 13: a manager makes an event with a standing area and two prices, and a cashier at another till sells it',
+  'row 13: a manager creates an event with a standing area and two prices, and a cashier sells it at another till',
   journey,
   async ({ till, startTill }) => {
     const other = await startTill({ endpoints: till.endpoints })
@@ -24,7 +24,7 @@ test(
     const manage = await manager(till)
 
     await manage.fillNewEvent({ name: 'Boat Songs', start: inDays(1, '10:00'), adult: '18', child: '9,50' })
-    // What was typed waits while another screen is open.
+    // Form input is preserved while another screen is open.
     await manage.open('Events')
     await manage.page.getByRole('button', { name: 'New event' }).click()
     await expect(manage.price('Adult')).toHaveValue(/^18/)
@@ -41,7 +41,7 @@ test(
     const sale = manage.page.getByRole('region', { name: 'Sales', exact: true })
     await expect(sale.getByText('118', { exact: true })).toBeVisible()
 
-    await test.step('a price that is changed is the price of the next ticket', async () => {
+    await test.step('a price change applies to the next ticket', async () => {
       await manage.price('Adult').fill('20')
       await manage.save()
       await expect(manage.changes.getByText('Saved.')).toBeVisible()
@@ -51,7 +51,7 @@ test(
       await page.keyboard.press('Escape')
     })
 
-    await test.step('an area is not made smaller than what is taken of it', async () => {
+    await test.step('an area cannot be made smaller than the number of places already taken', async () => {
       await manage.page.getByLabel('Capacity of area 1').fill('1')
       await manage.save()
       await expect(
@@ -62,7 +62,7 @@ test(
       await expect(manage.page.getByLabel('Capacity of area 1')).toHaveValue('120')
     })
 
-    await test.step('cancelling says before what follows from it', async () => {
+    await test.step('cancelling explains the consequences first', async () => {
       await sale.getByRole('button', { name: 'Cancel or postpone…' }).click()
       await manage.page.getByRole('button', { name: 'Cancel the performance…' }).click()
       await expect(
@@ -76,7 +76,7 @@ test(
 )
 
 test(
-  'an event is closed while somebody has a basket: that is paid, and nothing more is held',
+  'when an event closes, an existing basket can still be paid for but nothing more can be held',
   inSoak,
   async ({ counter, till }) => {
     const manage = await manager(till)
@@ -101,7 +101,7 @@ test(
   },
 )
 
-test('a voucher that a manager makes takes its share off at the till', async ({ counter, till }) => {
+test('a voucher created by a manager applies its discount at the till', async ({ counter, till }) => {
   const manage = await manager(till)
   await manage.open('Vouchers')
   const code = await manage.page.getByLabel('Code', { exact: true }).inputValue()
@@ -136,7 +136,7 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await end(manage.page)
 })
 
-test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter, till }) => {
+test('a fee set by a manager applies to the next ticket', inSoak, async ({ counter, till }) => {
   const manage = await manager(till)
   await manage.open('Tax and fees')
   const card = manage.page.getByRole('region', { name: 'Booking fee' })
@@ -164,7 +164,7 @@ test('a fee that a manager sets is on the next ticket', inSoak, async ({ counter
   await end(manage.page)
 })
 
-test('a form that cannot be right says why at its field, and nothing is made', async ({ till }) => {
+test('an invalid form shows the error next to the field, and creates nothing', async ({ till }) => {
   const manage = await manager(till)
   const { page } = manage
   await manage.fillNewEvent({ name: 'Past Tense', start: inDays(-2, '20:00'), adult: '-5', child: '9' })
@@ -191,7 +191,7 @@ test('a form that cannot be right says why at its field, and nothing is made', a
   await end(page)
 })
 
-test('a postponed event takes its doors with it', async ({ till }) => {
+test('postponing an event also moves its doors-open time', async ({ till }) => {
   const manage = await manager(till)
   const { page } = manage
   await manage.openEvent('Schubert After Dark')
@@ -208,7 +208,7 @@ test('a postponed event takes its doors with it', async ({ till }) => {
   await end(page)
 })
 
-test('row 7: two people edit the same event: both changes stay, and the same field is told to the second', async ({
+test('row 7: when two people edit an event, both changes are kept, and the second is warned if they edited the same field', async ({
   till,
 }) => {
   const first = await manager(till)
@@ -224,7 +224,7 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await second.page.getByLabel('Description').fill('By candle light')
   await second.page.getByLabel('Promoter', { exact: true }).fill('Second')
   await first.page.getByLabel('Promoter', { exact: true }).fill('First')
-  // What is typed outlasts a look at another screen.
+  // Form input survives a visit to another screen.
   await first.page.getByRole('link', { name: 'Counter', exact: true }).first().click()
   await expect(first.changes).toBeHidden()
   await first.page.goBack()
@@ -252,7 +252,7 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
 })
 
 test(
-  'a manager gives themselves a PIN, and an admin gives one to somebody else',
+  'a manager sets their own PIN, and an admin sets one for another user',
   inSoak,
   async ({ till }) => {
     const manage = await manager(till)

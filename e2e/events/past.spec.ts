@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 
-test('the way back from a past event leads to the past events, with their search', async ({ till }) => {
+test('going back from a past event returns to the past events list and keeps the search', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   await page.evaluate(() => location.assign('#/manage/events'))
   const past = page.getByRole('button', { name: 'Past', exact: true })
@@ -21,10 +21,10 @@ test('the way back from a past event leads to the past events, with their search
   await expect(search).toHaveValue('')
 })
 
-test('a coming date for a performance that is long over is refused at once, and nobody is to be told', async ({
+test('a future date for a long-past performance is rejected immediately, with no customers listed to notify', async ({
   startTill,
 }) => {
-  // All windows of one Electron share the clock that this test sets.
+  // All windows in an Electron instance share the clock that this test sets.
   const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
   await page.evaluate(() => location.assign('#/manage/events'))
   await page.getByRole('button', { name: 'Past', exact: true }).click()

@@ -7,7 +7,7 @@ import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'a postponement marks the buyers with an address, once the venue has a mail server',
+  'a postponement marks buyers with an email address as notified, once the venue has a mail server',
   inSoak,
   async ({ startTill }) => {
     await using server = createServer(socket => socket.destroy()).listen(0, '127.0.0.1')
@@ -47,7 +47,7 @@ test(
 )
 
 test(
-  'a past performance is found by its name and its year, and warns before it is postponed',
+  'a past performance is found by name and year, and postponing it shows a warning',
   inSoak,
   async ({ till }) => {
     const page = await till.openWindow()

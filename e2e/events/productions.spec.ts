@@ -5,11 +5,11 @@ import { journey } from '../hosts'
 import { ManagePage } from '../pages/manage-page'
 
 test(
-  'a pattern makes a production with a family price, and its changes reach the chosen performances',
+  'a date pattern creates a production with a family price, and edits apply to the selected performances',
   journey,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1 })
-    // A venue that has had a till of an earlier release does not rise by itself.
+    // A venue that has had a till on an earlier release does not upgrade its data format automatically.
     const keys = connectTo(till.endpoints)
     await enrolOlderTill(keys).finally(() => keys.close())
     const page = await till.openWindow()
@@ -33,7 +33,7 @@ test(
     await button('Sat 10 Jan 2099 14:30').click()
     await expect(manage.changes).toContainText('3 new performances')
 
-    await test.step('a price for a party is refused until it is switched on, and nothing is lost', async () => {
+    await test.step('a party price is rejected until the feature is enabled, and no input is lost', async () => {
       await page.getByLabel('Add a price type').selectOption({ label: 'New price type…' })
       await field('Price type name').fill('Family')
       await page.getByLabel('Pricing').selectOption('party')
@@ -50,7 +50,7 @@ test(
       await expect(manage.price('Family')).toHaveValue('70.00')
     })
 
-    await test.step('a text reaches all performances, and a price the chosen ones', async () => {
+    await test.step('a text change applies to all performances, and a price change only to the selected ones', async () => {
       await field('Name').fill('Hamlet II')
       await manage.price('Adult').fill('35')
       await button('Choose dates…').click()
@@ -70,7 +70,7 @@ test(
       }
     })
 
-    await test.step('the till asks about a new date that overlaps, and makes no date twice', async () => {
+    await test.step('the till warns about an overlapping new date, and never creates a date twice', async () => {
       await button('Add dates').click()
       await field('Days and times').fill('Sat 19:30 and 21:00, Sun 15:00')
       await field('First day').fill('10 Jan 2099')
@@ -86,7 +86,7 @@ test(
       await expect(page.getByRole('link', { name: 'Hamlet II' })).toHaveCount(5)
     })
 
-    await test.step('its page opens the sale of the whole run, and changes a price', async () => {
+    await test.step('the production page opens sales for the whole run, and changes a price', async () => {
       await page.keyboard.press('Control+k')
       const search = page.getByPlaceholder('Search…')
       await search.fill('how is it selling')
@@ -116,7 +116,7 @@ test(
       await expect(prices.getByLabel(', Child')).toHaveValue('12.00')
     })
 
-    await test.step('a price that waits stays with its dates when their group parts', async () => {
+    await test.step('an unsaved price stays with its dates when their group splits', async () => {
       const prices = page.getByRole('region', { name: 'Prices' })
       await prices.getByLabel(', Adult').fill('36')
       await page.getByRole('table').getByRole('link').first().click()
@@ -129,7 +129,7 @@ test(
       await expect(page.getByText('Prices saved for 2 performances.')).toBeVisible()
     })
 
-    await test.step('a copy keeps the opening of the sale, and the distance of its close', async () => {
+    await test.step('a copy keeps the sales opening time and the offset of the closing time', async () => {
       await page.getByRole('textbox', { name: /^Sales close/ }).fill('10')
       await page.keyboard.press('Enter')
       await expect(page.getByText('Saved for all tills.')).toBeVisible()
@@ -156,7 +156,7 @@ test(
       await page.goto(address)
     })
 
-    await test.step('a second production has the same name, and takes in a single event', async () => {
+    await test.step('a second production can share the name, and adopts a standalone event', async () => {
       await button('Add dates').click()
       await field('Days and times').fill('Sat 2.30 and 7.30pm')
       await expect(field('First day')).toHaveValue(/Jan 2099/)
@@ -180,7 +180,7 @@ test(
       await expect(page.locator('[aria-current=page]', { hasText: 'Events' })).toBeVisible()
     })
 
-    await test.step('the copy of a single event keeps its tax, or says what it gets instead', async () => {
+    await test.step('a copy of a standalone event keeps its tax rate, or shows which rate applies instead', async () => {
       await manage.fillNewEvent({ name: 'Gala', start: '', adult: '25', child: '10' })
       await page.getByText(/^Promoter, description/).click()
       await field('Sales close').fill('6.45pm')
@@ -201,7 +201,7 @@ test(
       await expect(page.getByText('2 upcoming performances')).toBeVisible()
     })
 
-    await test.step('another time zone says what it does to the starts', async () => {
+    await test.step('changing the time zone explains the effect on start times', async () => {
       await manage.open('Venue')
       const zone = page.getByLabel('Time zone')
       const before = await zone.inputValue()

@@ -12,7 +12,7 @@ const sectionWidth = seatsOfRow + 3
 const tierDepth = rowsOfSection * rowStep + 6
 const zones = ['a', 'b', 'c', 'd']
 
-/** A venue of `seatCount` numbered seats: curved sections of five hundred round a stage, three in five seats sold. */
+/** A venue of `seatCount` numbered seats in curved sections of 500 around a stage, with three in five seats sold. */
 export function arenaVenue(seatCount: number): Inventory {
   const sections = arenaSections(Math.ceil(seatCount / seatsOfSection))
   return {
@@ -109,7 +109,7 @@ function areaOf(section: Section, index: number): InventoryArea {
   }
 }
 
-/** A slot's state, the same on every run: sold in runs, more so in front, with a few held and blocked. */
+/** A slot's state, which is deterministic. Seats are sold in blocks, more often near the front, and a few are held or blocked. */
 function stateOf(section: number, slot: number): string {
   const drawn = hash(section * 977 + Math.floor(slot / 4))
   const single = hash(section * 31_337 + slot)
@@ -118,7 +118,7 @@ function stateOf(section: number, slot: number): string {
   return drawn < 0.25 + 0.7 * hash(section * 7 + 3) ? 's' : '.'
 }
 
-/** Hashes a number to a value from 0 to 1 (a step of a linear congruential generator, mixed). */
+/** Hashes a number to a value from 0 to 1 (one linear congruential step, followed by mixing). */
 function hash(number: number): number {
   let mixed = (number + 1) * 2_654_435_761
   mixed = (mixed ^ (mixed >>> 15)) >>> 0

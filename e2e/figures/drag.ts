@@ -12,7 +12,7 @@ import { scriptByFrame, traced } from './trace'
 const venue = gridPlan({ sections: 20, rows: 50, seats: 50 })
 const movesOfDrag = 90
 const drags = 5
-/** After this time the page has drawn, checked and saved an edit. */
+/** Long enough for the page to render, validate and save an edit. */
 const restMs = 3_000
 
 /** Drags sections of a 50,000-seat venue in the editor, at a till with its own cluster. */
@@ -24,7 +24,7 @@ export async function measureDrag(say: (line: string) => void): Promise<Figure[]
     const editor = await openNewHall(till, 'Arena')
     atHandSpeed(editor.page)
     await editor.import(venue)
-    // A trace marks a frame only where the page asks for one.
+    // A trace records a frame only if the page requests one.
     await editor.page.evaluate(
       () =>
         void (async () => {
@@ -61,7 +61,7 @@ export async function measureDrag(say: (line: string) => void): Promise<Figure[]
   }
 }
 
-/** Takes hold of a section that is not selected yet, so that the frame which selects it counts too. */
+/** Drags a section that is not yet selected, so that the frame that selects it is measured too. */
 async function dragOnce(browser: Browser, editor: HallEditorPage, section: string) {
   const { page } = editor
   await editor.find(section)

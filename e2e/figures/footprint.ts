@@ -35,7 +35,7 @@ interface HeapSnapshot {
   nodes: number[]
 }
 
-/** The bytes of code, and of V8's data about that code, in a heap snapshot. */
+/** The size in bytes of the code, and of V8's metadata for it, in a heap snapshot. */
 async function compiledCode(session: CDPSession): Promise<number> {
   const chunks: string[] = []
   session.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk))

@@ -1,6 +1,7 @@
 /**
- * `npm run figures:install` times the way from the .deb in `dist` to a sale in the demo, as an ordinary user. Then it
- * removes the package, installs it again, and counts the orders. It needs root, and leaves the package removed.
+ * `npm run figures:install` measures the time from installing the .deb in `dist` to making a sale in the demo as an
+ * ordinary user. It then removes the package, reinstalls it and counts the orders. It needs root, and leaves the package
+ * uninstalled.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
 
-/** How long the screen took to answer keys and clicks, each from the press to the next picture. */
+/** Response times for keys and clicks, each measured from the press to the next paint. */
 export interface Interactions {
-  /** How many there were. */
+  /** The number of interactions. */
   count: number
-  /** Durations of 16 ms and more. The browser reports no shorter ones, and rounds to 8 ms. */
+  /** Durations of 16 ms or more. The browser does not report shorter ones, and rounds to 8 ms. */
   slowMs: readonly number[]
-  /** Interaction to Next Paint: the longest, ignoring one outlier in every fifty (https://web.dev/articles/inp). */
+  /** Interaction to Next Paint: the longest duration, ignoring one outlier in every fifty (https://web.dev/articles/inp). */
   inpMs: number
 }
 
@@ -14,10 +14,10 @@ interface WatchedWindow {
   interactions: { from: number; longest: Map<number, number> }
 }
 
-/** Of this many interactions one is left out: a single hiccup says little about a long day. */
+/** One outlier is ignored per this many interactions, because a single hiccup is not representative of a long day. */
 const oneIn = 50
 
-/** Notes every interaction from now on. */
+/** Records every interaction from now on. */
 export async function watchInteractions(page: Page): Promise<void> {
   await page.evaluate(() => {
     const longest = new Map<number, number>()

@@ -12,10 +12,10 @@ import { measureStart } from './start'
 import { measureSubscribers } from './subscribers'
 
 /**
- * `npm run figures`: what the page costs, measured in a real browser on the built page. `map` (or nothing) is the seat
- * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall; `subscribers`
- * follows an event through the API. `start`, `price-key` and `rest` measure the demo in Electron. `recovery` restores a
- * backup that lacks a thousand changes. `reports` opens every view of the reports over `--orders`.
+ * `npm run figures` measures the built page's performance in a real browser. `map` (the default) measures the seating
+ * plan on a recorded feed. `sales` sells at a real till. `drag` drags sections in the hall editor. `subscribers` follows
+ * an event through the API. `start`, `price-key` and `rest` measure the demo in Electron. `recovery` restores a backup
+ * that is missing a thousand changes. `reports` opens every report view with `--orders` orders.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,

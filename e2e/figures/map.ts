@@ -17,11 +17,11 @@ const manySeats = 50_000
 /** The gap between single changes: long enough for the page to become idle. */
 const apartMs = 60
 const singleChanges = 200
-/** Unmeasured changes that come first, so that the browser has compiled its hot code: a till runs all day. */
+/** Unmeasured warm-up changes that let the browser compile its hot code, as it would on a till that runs all day. */
 const warmUp = 60
 const clicks = 25
 
-/** Measures the seat map of the built page in a real browser, on a venue that is played back without a cluster. */
+/** Measures the built page's seating plan in a real browser, using a recorded venue instead of a cluster. */
 export async function measureMap(say: (line: string) => void): Promise<Figure[]> {
   const browser = await launchBrowser()
   try {
@@ -81,7 +81,7 @@ export async function measureMap(say: (line: string) => void): Promise<Figure[]>
   }
 }
 
-/** Runs the map's own modules in a page of the browser, one venue after another. */
+/** Runs the map modules on their own in a browser page, one venue at a time. */
 async function partsBySize(browser: Browser, ofSizes: readonly number[]) {
   const built = await build({
     configFile: false,
@@ -143,7 +143,7 @@ async function measureSize(browser: Browser, seats: number, inFull: boolean, say
   }
 }
 
-/** Opens the venue. The time begins when the page's socket is open, and ends when seats can be chosen and are drawn. */
+/** Opens the venue. Timing starts when the page's socket opens, and ends when the seats are drawn and selectable. */
 async function openPage(browser: Browser, terminal: RecordedTerminal) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 } })
   const page = await context.newPage()
@@ -188,7 +188,7 @@ async function openPage(browser: Browser, terminal: RecordedTerminal) {
   return { page, sellableMs }
 }
 
-/** Brings the row with most free seats into sight, large enough to be clicked. */
+/** Scrolls to the row with the most available seats, and zooms in far enough to click them. */
 async function goToFreeRow(page: Page, inventory: Inventory): Promise<void> {
   const rows = inventory.areas.flatMap(({ sectionJson = '', states }) => {
     const section = JSON.parse(sectionJson) as Section
@@ -206,7 +206,7 @@ async function goToFreeRow(page: Page, inventory: Inventory): Promise<void> {
   await rest(page)
 }
 
-/** Measures the script time of single changes, alternating between visible and other seats. */
+/** Measures the script time of single changes, alternating between visible and off-screen seats. */
 async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTerminal, inventory: Inventory) {
   const play = async (count: number) => {
     for (let n = 0; n < count; n++) {
@@ -217,7 +217,7 @@ async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTer
   await play(warmUp)
   const { script, messages } = await traced(browser, page, () => play(singleChanges), 'script')
   const total = script.reduce((sum, { ms }) => sum + ms, 0)
-  // A change starts with its message. The figures and the list update later, in separate bursts.
+  // A change starts when its message arrives. The totals and the list update later, in separate bursts.
   const quietMs = apartMs / 4
   const begins = (start: number) => messages.some(at => start >= at && start - at < quietMs)
   const each = bursts(script, quietMs).flatMap(({ start, ms }) => (begins(start) ? [ms] : []))
@@ -266,7 +266,7 @@ async function wheel(page: Page, by: number) {
   await page.waitForTimeout(12)
 }
 
-/** The longest task of the page's main thread while a thousand places change in each of five seconds. */
+/** The longest main-thread task while a thousand places change per second for five seconds. */
 async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal, inventory: Inventory) {
   const trace: Trace = await traced(browser, page, async () => {
     const from = Date.now()
@@ -291,7 +291,7 @@ async function bytesASeat(browser: Browser): Promise<number> {
   return (many - few) / (manySeats - 500)
 }
 
-/** The same sequence every time, all over the house: sold, held by another till, and free again. */
+/** A deterministic sequence of changes across the whole auditorium: sold, held by another till, and available again. */
 function changeOf(inventory: Inventory, n: number): InventoryChange {
   const area = inventory.areas[(n * 37) % inventory.areas.length]
   const slot = (n * 101) % (area?.area.capacity ?? 1)

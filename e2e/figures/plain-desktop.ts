@@ -8,17 +8,17 @@ import { flagsOf } from '../drivers/till'
 
 const patienceMs = 180_000
 
-/** The demo in Electron, on three nodes, with its sign-in on the screen. */
+/** The demo in Electron, on three nodes, showing the sign-in screen. */
 export interface PlainDesktop extends AsyncDisposable {
   page: Page
   pid: number
-  /** From the start of the process until the first card was drawn. */
+  /** The time from process start until the first card is drawn. */
   startMs: number
 }
 
 /**
- * Starts the built application as a user does. The specs' driver would attach a debugger to the main process, which
- * costs time and memory; this only talks to the window.
+ * Starts the built application as a user would. The spec driver attaches a debugger to the main process, which costs time
+ * and memory, so this connects only to the window.
  */
 export async function startPlainDesktop(dataDir: string): Promise<PlainDesktop> {
   const runtime = installedElectron()

@@ -6,7 +6,7 @@ import { quantile } from './statistics'
 
 const baskets = 70
 const ticketsInBasket = 3
-/** A quick hand. */
+/** The pace of a fast typist. */
 const betweenKeysMs = 120
 
 /** Presses `F1` at the counter in Electron, and measures each press until its ticket is drawn in the basket. */
@@ -49,7 +49,7 @@ async function pressMany(counter: CounterPage, unit: string): Promise<number[]> 
   return ms
 }
 
-/** In the page: the time from the next key until a frame is drawn in which the basket says `words`. */
+/** Runs in the page. Measures the time from the next key press to the first frame in which the basket shows `words`. */
 function watchNextKey(basket: Element, words: string): { drawnMs: Promise<number> } {
   const pressed = new Promise<number>(resolve =>
     addEventListener('keydown', ({ timeStamp }) => resolve(timeStamp), { capture: true, once: true }),
@@ -62,7 +62,7 @@ function watchNextKey(basket: Element, words: string): { drawnMs: Promise<number
     new MutationObserver((_, observer) => {
       if (!basket.textContent?.includes(words)) return
       observer.disconnect()
-      // A timer that is set in a frame runs after that frame's layout and painting.
+      // A timer set during a frame fires after that frame's layout and paint.
       requestAnimationFrame(() => setTimeout(() => resolve(performance.now())))
     }).observe(basket, { subtree: true, childList: true, characterData: true })
   })

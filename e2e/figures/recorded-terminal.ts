@@ -8,7 +8,7 @@ import { servePages } from '../../electron/application/router/serve'
 import { pageFiles } from '../../electron/application/web/serving/page-files'
 import { startBrowserHost } from '../../electron/hosts/browser'
 
-/** A fake terminal that serves the built page a venue and its changes, without a cluster. */
+/** A fake terminal that serves a venue and its changes to the built page, without a cluster. */
 export interface RecordedTerminal extends AsyncDisposable {
   /** The URL that opens the page with the venue on the screen. */
   readonly address: string
@@ -140,7 +140,7 @@ export async function startRecordedTerminal(inventory: Inventory): Promise<Recor
   }
 }
 
-/** Adds all other procedures that a page may call. They never answer, so they change nothing. */
+/** Stubs all remaining procedures that a page may call. They never resolve, so they have no effect. */
 function withSilence(router: Record<string, AnyRouter>): AnyRouter {
   const waits = plain.handler(() => new Promise<never>(() => {}))
   return Object.fromEntries(

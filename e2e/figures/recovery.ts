@@ -18,7 +18,7 @@ import type { Figure } from './figure'
 const sales = 1_000
 const admin = { username: 'ines', password: 'a long password' }
 
-/** Two tills on three nodes make a thousand sales after a backup, which the first then restores. */
+/** Two tills on three nodes make a thousand sales after a backup, and the first till then restores that backup. */
 export async function measureRecovery(say: (line: string) => void): Promise<Figure[]> {
   const running = new Running()
   try {

@@ -1,4 +1,7 @@
-/** `npm run figures:reload` times the way from saving a file to the screen under `npm run dev`. It puts the files back. */
+/**
+ * `npm run figures:reload` measures how long a saved edit takes to reach the screen under `npm run dev`. It restores the
+ * files afterwards.
+ */
 import { spawn } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { loadavg } from 'node:os'
@@ -6,7 +9,7 @@ import { createInterface } from 'node:readline'
 import { launchBrowser } from '../drivers/browser-host'
 import { SignInPage } from '../pages/sign-in-page'
 
-/** A file, and the text in it before which a mark is put. */
+/** Each entry is a file and the text to insert a marker before. */
 const edits = [
   ['renderer/features/selling/event/event-head.tsx', '</h1>'],
   ['renderer/app/top-bar.tsx', '{commonText.product}'],

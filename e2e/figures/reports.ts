@@ -15,11 +15,11 @@ import { timeUntilDrawn } from './until-drawn'
 
 type Say = (line: string) => void
 
-/** The till's clock stands on the last day of the sales, so that "today" and "ahead" have their full load. */
+/** The till's clock is set to the last day of sales, so that the "today" and "ahead" views have a full set of data. */
 const lastDay = '2025-12-31'
 const patienceMs = 20 * 60_000
 
-/** Fills a venue with five years of orders, and times every view of the reports from its click until it is drawn. */
+/** Fills a venue with five years of orders, and times every report view from click to render. */
 export async function measureReports(orders: number, runs: number, say: Say): Promise<Figure[]> {
   await using cluster = await startCluster()
   const running = new Running()
@@ -82,7 +82,7 @@ async function timeViews(page: Page, runs: number, say: Say): Promise<Figure[]> 
   }
   for (const search of ['', '?period=everything'])
     for (let run = 1; run <= runs; run++) {
-      // The links carry the period along. The round ends on the page that it begins on.
+      // The links preserve the selected period. Each round ends on the page where it started.
       await page.evaluate(address => location.assign(address), `#/reports/overview${search}`)
       await page.getByText(/^As of/).waitFor()
       const pages = await linksOf('Reports')

@@ -8,7 +8,7 @@ const restMs = 60_000
 /** Linux counts processor time in hundredths of a second. */
 const tickMs = 10
 
-/** A part of the application is known by its command line. The first that fits names it. */
+/** Each part of the application is identified by its command line. The first match wins. */
 const parts = [
   ['three etcd nodes', /--listen-client-urls/],
   ['their supervisor', /supervisor\.js/],
@@ -20,12 +20,12 @@ const parts = [
 interface Cost {
   pid: number
   part: string | undefined
-  /** Its proportional set size: memory that several processes share counts once in their sum. */
+  /** The proportional set size, so that memory shared between processes is counted only once in the total. */
   mebibytes: number
   processorMs: number
 }
 
-/** Leaves the counter open in Electron for a minute, and adds up what all processes use. It needs Linux's /proc. */
+/** Leaves the counter open in Electron for a minute, and totals the resource usage of all processes. Requires Linux's /proc. */
 export function measureRest(say: (line: string) => void): Promise<Figure[]> {
   return atCounter(async (_counter, pid) => {
     say(`resting for ${(settleMs + restMs) / 1_000} s`)
@@ -51,7 +51,7 @@ export function measureRest(say: (line: string) => void): Promise<Figure[]> {
 
 const told = (pid: number, file: string) => readFileSync(`/proc/${pid}/${file}`, 'utf8')
 
-/** The process and all that descend from it. */
+/** The process and all its descendants. */
 function familyOf(pid: number): number[] {
   const children = readdirSync(`/proc/${pid}/task`).flatMap(
     thread => told(pid, `task/${thread}/children`).match(/\d+/g) ?? [],
@@ -61,7 +61,7 @@ function familyOf(pid: number): number[] {
 
 function costOf(pid: number): Cost {
   const command = told(pid, 'cmdline')
-  // After the name: user and system time, then those of the children that have ended.
+  // Reads user and system time from the fields after the name, followed by the same for exited children.
   const ticks = told(pid, 'stat')
     .replace(/^.*\) /s, '')
     .split(' ')

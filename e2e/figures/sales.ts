@@ -8,18 +8,18 @@ import { type Footprint, footprintOf } from './footprint'
 import { type Interactions, interactionsOf, watchInteractions } from './interactions'
 import { quantile } from './statistics'
 
-/** The number of sales after which the page has loaded everything, and the browser has compiled its hot code. */
+/** The numbers of sales after which the page has loaded everything and the browser has compiled its hot code. */
 const [loaded, compiled] = [50, 200]
-/** Between two keys of a hurried hand, in milliseconds. */
+/** The gap between key presses for a cashier in a hurry, in milliseconds. */
 const betweenKeysMs = 20
-/** The till takes a quicker Enter behind F9 for a slip. */
+/** The till treats an Enter that follows F9 any sooner as accidental. */
 const chargeMs = 750
-/** No venue of the demo has more rows. */
+/** No demo event has more rows than this. */
 const mostRows = 200
-/** Not today's events, whose sale may close during the run. Each has at least 500 standing places left. */
+/** Avoids today's events, whose sales may close during the run. Each has at least 500 standing places left. */
 const standing = ['The Big Céilí', 'Glasshouse Riot', 'Amara Diallo & the Slow Trains']
 const seated = ['The Salt Road', 'Ferry', 'Sibelius Five']
-/** One round of sales; after each, the next event is opened. */
+/** One round of sales. The next event is opened after each round. */
 const round: readonly SaleScript[] = [
   ...Array<SaleScript>(6).fill(forCash),
   withFifty,
@@ -117,7 +117,7 @@ async function byCard(counter: CounterPage) {
   await keys(counter, 'Enter')
 }
 
-/** Sells a free seat of the focused row, or of the next row that has a free seat. */
+/** Sells an available seat in the focused row, or in the next row that has one. */
 async function onTheMap(counter: CounterPage) {
   const { page } = counter
   const [sections, rows] = [page.getByLabel('Go to section'), page.getByLabel('Go to row')]

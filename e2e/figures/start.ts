@@ -3,7 +3,7 @@ import type { Figure } from './figure'
 import { startPlainDesktop } from './plain-desktop'
 import { quantile } from './statistics'
 
-/** Starts the demo in `runs` empty folders, and again in each of them once it is filled. */
+/** Starts the demo in `runs` empty folders, then again in each folder once it is populated. */
 export async function measureStart(runs: number, say: (line: string) => void): Promise<Figure[]> {
   const first: number[] = []
   const filled: number[] = []
@@ -29,7 +29,7 @@ export async function measureStart(runs: number, say: (line: string) => void): P
 
 async function secondsToSignIn(dataDir: string): Promise<number> {
   await using desktop = await startPlainDesktop(dataDir)
-  // Lets the till finish its start, and write its caches, as it does while a person looks at it.
+  // Let the till finish starting and write its caches, as it would while a user looks at the screen.
   await desktop.page.waitForTimeout(3_000)
   return desktop.startMs / 1_000
 }

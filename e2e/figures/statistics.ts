@@ -1,4 +1,4 @@
-/** The value that `part` (0 to 1) of `values` do not exceed. */
+/** The quantile of `values` at `part` (0 to 1). */
 export function quantile(values: readonly number[], part: number): number {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(part * sorted.length) - 1))] ?? Number.NaN

@@ -20,13 +20,13 @@ import { forCash, lastNumber, nextSale, open } from './sales'
 import { quantile } from './statistics'
 
 const [subscribers, changes, sales] = [1_000, 400, 30]
-/** Between two changes. */
+/** The gap between changes. */
 const changeEveryMs = 50
 const eventName = 'Glasshouse Riot'
 
 /**
- * Times a change until a subscriber of the API has it, and until a bare watch has it. Then a cashier sells an event that
- * changes all the time: without subscribers, and with a thousand.
+ * Measures how long a change takes to reach an API subscriber and a bare watch. A cashier then sells tickets for a
+ * constantly changing event, first with no subscribers and then with a thousand.
  */
 export async function measureSubscribers(): Promise<Figure[]> {
   const browser = await launchBrowser()
@@ -59,7 +59,7 @@ export async function measureSubscribers(): Promise<Figure[]> {
   }
 }
 
-/** Turns the API on. `change` blocks a free place of the event, or frees it again. */
+/** Enables the API. `change` alternately blocks and unblocks an available place at the event. */
 async function followed(dataDir: string, keys: Connection) {
   const { address } = JSON.parse(await readFile(join(dataDir, 'run.json'), 'utf8'))
   const { terminal: admin } = await openWindow(address)

@@ -1,13 +1,13 @@
 import type { Browser, Page } from '@playwright/test'
 
 /**
- * A trace of the page's main thread, in milliseconds. Durations are the thread's processor time, so waiting for a core
- * on a busy machine does not count.
+ * A trace of the page's main thread, in milliseconds. Durations are the thread's CPU time, so they exclude waiting for a
+ * core on a busy machine.
  */
 export interface Trace {
-  /** When script ran, without overlaps, in order. */
+  /** The spans during which script ran, in order and without overlaps. */
   script: readonly TraceSpan[]
-  /** Whole tasks of the thread: script, layout, drawing, everything. */
+  /** Complete tasks on the thread, including script, layout and paint. */
   tasks: readonly TraceSpan[]
   /** When the thread began each frame. */
   frames: readonly number[]
@@ -34,16 +34,16 @@ interface TraceEvent {
   args?: { name?: string }
 }
 
-/** Traces only the start and end of script: a dozen entries a change, so tracing costs almost nothing. */
+/** Traces only script start and end. At a dozen entries per change, the overhead is negligible. */
 const scriptCategories = ['devtools.timeline', 'v8.execute']
-/** Traces whole tasks and frames too: thousands of entries a second, and each entry costs time. */
+/** Also traces complete tasks and frames. This produces thousands of entries per second, each of which adds overhead. */
 const taskCategories = ['toplevel', 'disabled-by-default-devtools.timeline']
 const scriptNames = new Set([
   ...['FunctionCall', 'EvaluateScript', 'FireAnimationFrame', 'TimerFire', 'RunMicrotasks', 'EventDispatch'],
   ...['v8.callFunction', 'v8.run', 'WebSocketReceive'],
 ])
 
-/** Records the page while `work` is done; `tasks` stay empty where only script is asked for. */
+/** Traces the page while `work` runs. `tasks` is empty if only script is traced. */
 export async function traced(
   browser: Browser,
   page: Page,

@@ -1,9 +1,9 @@
 import type { Locator } from '@playwright/test'
 
-/** A screen is finished when it has a heading, shows no spinner, and has not changed for this long. */
+/** A screen has finished rendering when it has a heading, shows no spinner, and has not changed for this long. */
 const quietMs = 600
 
-/** Clicks, and gives the milliseconds until the frame that showed the screen's last change. */
+/** Clicks the link, and returns the milliseconds until the frame that showed the screen's last change. */
 export async function timeUntilDrawn(link: Locator): Promise<number> {
   const page = link.page()
   const watched = await page.getByRole('main').evaluateHandle(watch)
@@ -32,7 +32,7 @@ function watch(main: Element) {
   })
   const changes = new MutationObserver(() => {
     times.changed = performance.now()
-    // A timer that is set in a frame runs after that frame's layout and painting.
+    // A timer set during a frame fires after that frame's layout and paint.
     requestAnimationFrame(() => setTimeout(() => Object.assign(times, { drawn: performance.now() })))
   })
   changes.observe(main, { subtree: true, childList: true, characterData: true })

@@ -16,7 +16,7 @@ const field = (page: Page, name: string) => page.getByRole('textbox', { name, ex
 const lines = (page: Page) => field(page, 'Description of the hall')
 
 test(
-  'a new venue types its 314 places and its studio, puts both on sale, and sells',
+  'a new venue enters its 314-seat hall and its studio, puts both on sale, and sells tickets',
   journey,
   async ({ startTill }) => {
     const page = await (await startTill({ nodes: 1 })).openWindow()
@@ -64,13 +64,13 @@ test(
     await page.getByRole('option', { name: /Hamlet.*310 left/ }).click()
     await expect(page.getByRole('region', { name: 'Hamlet' })).toBeVisible()
     await keys.press('F1', 'F1')
-    // Seats 1 and 2 have the aisle between them, so two neighbours are both odd or both even.
+    // The aisle runs between seats 1 and 2, so adjacent seats are either both odd or both even.
     await expect(page.getByRole('complementary', { name: 'Basket' })).toContainText(
       /seat (3.*seat 1|2.*seat 4)/s,
     )
     await expect(page.getByRole('button', { name: /Exact cash.*76\.00/ })).toBeEnabled()
     await keys.press('Enter')
-    // A new venue takes no cash without a shift.
+    // A new venue requires an open shift to take cash.
     await expect(page.getByLabel('Float')).toBeFocused()
     await keys.press(...'100', 'Enter')
     await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()
@@ -78,7 +78,7 @@ test(
 )
 
 test(
-  'a second manager reads a hall that is being edited, takes it over, and the first loses nothing',
+  'a second manager views a hall that is being edited and takes over, and the first manager loses no work',
   inSoak,
   async ({ till }) => {
     const [first, second] = [await till.openWindow(), await till.openWindow()]

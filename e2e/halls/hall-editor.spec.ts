@@ -2,13 +2,13 @@ import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
 import { openNewHall } from '../pages/hall-editor-page'
 
-test('a manager draws a hall with keys and the pointer, and each edit is one step of undo', async ({
+test('a manager draws a hall with keyboard and mouse, and each edit is one undo step', async ({
   startTill,
 }) => {
   const editor = await openNewHall(await startTill({ demo: true, nodes: 1 }), 'Studio')
   const { page, panel, heading, problem } = editor
 
-  await test.step('keys draw a stage, rows and an aisle', async () => {
+  await test.step('the keyboard draws a stage, rows and an aisle', async () => {
     await editor.press('w')
     await expect(page.getByRole('alert').filter({ hasText: 'Select seats first.' })).toBeVisible()
     await editor.press('b Enter r Enter a Enter')
@@ -21,7 +21,7 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     expect(right.x - left.x).toBeGreaterThan(2 * (next.x - right.x))
   })
 
-  await test.step('keys paint, pair and hold what they select', async () => {
+  await test.step('the keyboard assigns zones, companion seats and holds to the selection', async () => {
     await editor.find('A-B')
     await editor.press('z')
     await editor.enter('standard')
@@ -49,7 +49,7 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await expect(problem).toHaveText('Capacity 78. No problems found.')
   })
 
-  await test.step('a pillar and a sound desk take the room of seats, and a caption is typed at once', async () => {
+  await test.step('a pillar and a sound desk replace seats, and a caption can be typed immediately', async () => {
     await editor.find('D 9')
     await editor.press('Shift+P Enter')
     await expect(problem).toHaveText('Capacity 77. No problems found.')
@@ -62,7 +62,7 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await expect(panel).toContainText(/Pillar.*Sound desk.*To the bar/)
   })
 
-  await test.step('a picture lies underneath, and another file is refused', async () => {
+  await test.step('an image can be used as a background, and other files are rejected', async () => {
     const bring = (buffer: Buffer) =>
       page.locator('input[type=file]').setInputFiles({ name: 'plan.png', mimeType: 'image/png', buffer })
     await bring(Buffer.from('no picture'))

@@ -20,7 +20,7 @@ const prices = [
 ]
 
 test(
-  'the counter sells a venue’s own hall: parties, groups, restricted views, held-back seats and a new plan',
+  'the counter sells a custom hall: parties, groups, restricted views, house seats and a new plan',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })
@@ -39,7 +39,7 @@ test(
     await counter.search('a gala')
     await counter.openEvent('A Gala')
 
-    await test.step('one key adds a family side by side, and it leaves as a whole', async () => {
+    await test.step('one key adds a family in adjacent seats, and the family is removed as a unit', async () => {
       await press('Alt+z', '1')
       await counter.expectTotal('€50.03')
       await expect(page.getByText(/^Best 4: Row \d, \d–\d$/)).toBeVisible()
@@ -51,7 +51,7 @@ test(
       await expect(basket).toContainText('The basket is empty')
     })
 
-    await test.step('a group’s price is found by name, and is not sold to too few', async () => {
+    await test.step('a group price is found by name, and is not sold below the minimum group size', async () => {
       await press('9', 'Alt+z', 'g', 'r', 'Enter')
       await expect(counter.pay).toContainText('Too few tickets for this price')
       await press('Enter')
@@ -61,7 +61,7 @@ test(
       await counter.empty()
     })
 
-    await test.step('a restricted view is named before the sale', async () => {
+    await test.step('a restricted view is flagged before the sale', async () => {
       await counter.goToRow('Section 1, row 1')
       await counter.clickSeat('1')
       await expect(notice).toContainText('Restricted view (Behind a pillar): Row 1, seat 1.')
@@ -69,7 +69,7 @@ test(
       await counter.empty()
     })
 
-    await test.step('a wheelchair place ends the seats that it replaces', async () => {
+    await test.step('a wheelchair space makes the seats it replaces unavailable', async () => {
       await counter.clickSeat('W')
       await expect(counter.seat('8')).toHaveAccessibleName(/removed to make a wheelchair space/)
       await expect.poll(() => counter.placesLeft()).toBe(51)
@@ -78,7 +78,7 @@ test(
       await counter.empty()
     })
 
-    await test.step('a manager releases one held-back seat and sells another', async () => {
+    await test.step('a manager releases one house seat and sells another', async () => {
       const ranges = [{ areaId: 's1', first: 2, last: 3 }]
       await office.selling.blocks.block(office.seller, {
         operationId: 'hold',
@@ -100,7 +100,7 @@ test(
       await expect(counter.lastSale).toContainText('€30.00')
     })
 
-    await test.step('a smaller plan appears at once, wherever the keyboard was', async () => {
+    await test.step('a smaller plan appears immediately, wherever the keyboard focus was', async () => {
       await counter.goToRow('Section 1, row 6')
       await sellOwnHall(office, plan(2), prices)
       await expect(page.getByText('1 of 17 sold')).toBeVisible()
@@ -109,10 +109,10 @@ test(
       await counter.empty()
     })
 
-    await test.step('an Enter that came before the restricted view was shown sells nothing', async () => {
+    await test.step('an Enter pressed before the restricted-view warning appears sells nothing', async () => {
       await sellOwnHall(office, gridPlan({ rows: 1, seats: 5, change: () => marks['s1-1-1'] }))
       await expect(page.getByText('1 of 5 sold')).toBeVisible()
-      // Both keys in one task, so that the Enter is certain to come before the answer.
+      // Send both keys in one task, so that Enter is guaranteed to arrive before the response.
       await page.evaluate(() => {
         for (const key of ['F1', 'Enter'])
           document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))

@@ -2,7 +2,7 @@ import { savedFile } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a manager pastes a hall, answers its question, exports it, and imports that again', async ({
+test('a manager pastes a hall, answers the prompt, exports the hall and reimports it', async ({
   till,
 }) => {
   const page = await till.openWindow()
@@ -18,7 +18,7 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   await page.getByRole('link', { name: 'Halls' }).click()
   const name = page.getByRole('textbox', { name: 'Hall name' })
   const newHall = page.getByRole('button', { name: 'New hall' })
-  // Another spec of this worker may have made a hall.
+  // Another spec in this worker may have created a hall.
   await expect(name.or(newHall).first()).toBeVisible()
   if (!(await name.isVisible())) await newHall.click()
   await name.fill(hall)

@@ -8,7 +8,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'Help opens the manual at the screen in view, with its picture, leads on to other pages, and finds words',
+  'Help opens the manual page for the current screen, with its picture, working links and search',
   journey,
   async ({ counter: { page } }) => {
     await page.getByRole('link', { name: 'Cash drawer', exact: true }).first().click()
@@ -59,7 +59,7 @@ test(
 )
 
 test(
-  'the menu opens the manual while nobody is signed in',
+  'the menu opens the manual when no one is signed in',
   onlyIn('desktop', 'a browser has no such menu'),
   async ({ startTill }) => {
     const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
@@ -84,7 +84,7 @@ async function readHelp(page: Page, heading: string) {
 }
 
 test(
-  'Help gives the cursor back, follows an exchange, and its way to a gift card’s balance works',
+  'Help restores the focus, follows an exchange, and gives working steps for checking a gift card balance',
   inSoak,
   async ({ startTill }) => {
     const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
@@ -124,7 +124,7 @@ test(
 )
 
 test(
-  'after the menu and Help, Enter still takes the seat, and Help explains the open form',
+  'after using the menu and Help, Enter still selects the seat, and Help explains the open form',
   inSoak,
   async ({ startTill }) => {
     const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()

@@ -10,7 +10,7 @@ import { openCounter } from '../pages/counter-page'
 
 const goTo = (page: Page, path: string) => page.evaluate(`location.hash = '${path}'`)
 
-test('a manager holds seats and lists guests, and a cashier sells a held seat', async ({ startTill }) => {
+test('a manager holds seats and creates a guest list, and a cashier sells a held seat', async ({ startTill }) => {
   const till = await startTill({ demo: true, nodes: 1 })
   const keys = connectTo(till.endpoints)
   await using office = await startTerminal(
@@ -28,7 +28,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await counter.page.getByRole('listbox', { name: /Section 1/ }).focus()
   }
 
-  await test.step('three keys hold the seat in the basket', async () => {
+  await test.step('three keys put the seat in the basket on hold', async () => {
     await press('Enter')
     await manager.expectTotal('€20.00')
     await press('Control+h', 'h', 'Enter')
@@ -37,7 +37,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the venue · at least until/)
   })
 
-  await test.step('one more key takes it, and it is held again when the basket is given up', async () => {
+  await test.step('one more key adds it to the basket, and it goes back on hold when the basket is abandoned', async () => {
     await cashier.clickSeat('1')
     await expect(cashier.notice).toContainText('Add to basket')
     await cashier.page.keyboard.press('Enter')
@@ -65,7 +65,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     }
   })
 
-  await test.step('on Tonight, typed seats are held for an owner, and a list takes them', async () => {
+  await test.step('in Front of house, typed seats are held for an owner and assigned to a guest list', async () => {
     await goTo(page, '/tonight/gala/holds')
     await page.getByLabel('Select seats').fill('3 1-99')
     await press('Enter')
@@ -88,15 +88,15 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await expect(page.getByRole('row', { name: /Diddley/ })).toBeHidden()
   })
 
-  await test.step('a guest waits among the pick-ups', async () => {
+  await test.step('a guest’s tickets appear in Collections', async () => {
     await goTo(cashier.page, '/tonight/gala/pick-ups')
     await expect(cashier.page.getByText(/Lovelace/).first()).toBeVisible()
   })
 
-  await test.step('what the list leaves is released, and a hold goes from the list into the basket', async () => {
+  await test.step('seats unused by the guest list are released, and a hold moves from the list to the basket', async () => {
     await goTo(page, '/tonight/gala')
     await expect(page.getByRole('heading', { level: 2, name: 'A Gala' })).toBeVisible()
-    // Tonight goes back to the performance that was open before the reload.
+    // Front of house returns to the performance that was open before the reload.
     await goTo(page, '/tonight')
     await page.reload()
     await expect(page.getByRole('heading', { level: 2, name: 'A Gala' })).toBeVisible()
@@ -112,7 +112,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await manager.expectTotal('€20.00')
   })
 
-  await test.step('at the counter, typed seats are held, and sold with a free neighbour', async () => {
+  await test.step('at the counter, typed seats are held and then sold with an available adjacent seat', async () => {
     await manager.empty()
     await press('Control+k')
     await page.getByRole('combobox', { name: /^Search events, orders/ }).fill('5 1-2')
@@ -127,7 +127,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await manager.expectTotal('€60.00')
   })
 
-  await test.step('standing places are held by their number, and each gets its own price', async () => {
+  await test.step('standing places are held by quantity, and each gets its own price', async () => {
     await manager.empty()
     await goTo(page, '/tonight/night-freight-1/holds')
     const benches = page.getByLabel(/^Benches/)

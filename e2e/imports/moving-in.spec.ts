@@ -25,7 +25,7 @@ const programme = [
   ...times(40, n => `Tide Tables,${dayOf(n)},7.30pm,Market Hall,21`),
 ]
 const cards = ['Gift card code,Balance', ...times(50, n => `GC-${1_000 + n},25.00`)]
-/** The old system calls one row by another name. */
+/** The old system uses a different name for one row. */
 const ticketOf = (n: number) => [
   `B${n >> 1}`,
   `00963${1_000 + n}`,
@@ -45,7 +45,7 @@ const tickets = [
 const seconds = { key: 0.25, click: 1.3, decision: 1.2, file: 15 }
 
 test(
-  'a manager moves in within ten minutes, and an old barcode opens its order',
+  'a manager migrates within ten minutes, and an old barcode opens its order',
   journey,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })
@@ -64,7 +64,7 @@ test(
       did.click += 2
       await page.getByRole('combobox', { name }).selectOption({ label })
     }
-    /** She reads each column and each question before she begins. */
+    /** The manager reads every column and prompt before starting. */
     async function begin(rows: string, what = 'rows') {
       await expect(main).toContainText(`New: ${rows}`)
       did.questions += await main.locator('[data-question]').count()
@@ -135,7 +135,7 @@ test(
   },
 )
 
-test('a take-back says why each record stays, and a list that only ends a card says so on its button', async ({
+test('undoing an import explains why each record is kept, and the button shows when an import only cancels a gift card', async ({
   startTill,
 }) => {
   const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
@@ -182,7 +182,7 @@ test('a take-back says why each record stays, and a list that only ends a card s
   await expect(main).toContainText(/Taken back: 1 row.*them stays:\s*Ole Brandt.*waiting list:\s*Ida Varga/s)
 })
 
-test('the difference to a cheaper ticket goes back the way that the cashier chooses, also onto an old gift card', async ({
+test('the difference on a cheaper ticket is refunded by the method the cashier chooses, including to an imported gift card', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })

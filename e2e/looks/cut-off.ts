@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 
 /**
- * The texts that do not fit. `spilled` ones run out of their button or out of the window. `shortened` ones end in an
- * ellipsis, as the layout allows.
+ * Text that does not fit. `spilled` text overflows its button or the window. `shortened` text ends in an ellipsis, which
+ * the layout allows.
  */
 export const cutOff = (page: Page) =>
   page.evaluate(async () => {

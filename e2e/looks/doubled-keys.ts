@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** The keys with Alt that two different buttons offer at once, each with the words of those buttons. */
+/** The Alt shortcuts that two different buttons offer at the same time, each with the labels of those buttons. */
 export const doubledKeys = (page: Page): Promise<string[][]> =>
   page.evaluate(() => {
     const meanings = new Map<string, Set<string>>()

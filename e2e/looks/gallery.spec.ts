@@ -12,10 +12,10 @@ import { doubledKeys } from './doubled-keys'
 import { test } from './gallery'
 import { states } from './states'
 
-/** These draw the pictures alike. Other versions and other systems may draw letters differently. */
+/** These browsers render identical screenshots. Other versions and systems may render text differently. */
 const drawnBy = ['linux 156']
 
-/** A picture adds 130 kB to the repository at each change, so only the main states have one. */
+/** Every change to a screenshot adds 130 kB to the repository, so only the main states have one. */
 const inBothThemes = [
   'counter/full',
   'counter/change',
@@ -60,7 +60,7 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
     const isMain = inBothThemes.includes(name)
     for (const colorScheme of isMain ? (['light', 'dark'] as const) : (['light'] as const)) {
       await page.emulateMedia({ colorScheme })
-      // Parts of a screen load later. A comparison is repeated until they are there, but a new picture is taken only once.
+      // Parts of a screen load lazily. A comparison retries until they appear, but a new screenshot is taken only once.
       if (test.info().config.updateSnapshots !== 'missing') await page.waitForTimeout(700)
       await expect(() =>
         expect(page).toHaveScreenshot(`${name.replace('/', '-')}-${colorScheme}.png`),
@@ -72,7 +72,7 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
 const screenOf = (name: string) => name.split('/')[0]
 
 for (const { name, shows } of states) {
-  // A screen's states share most of their parts, so the long tests open only its first one and the main ones.
+  // A screen's states share most of their components, so the long tests open only its first state and the main ones.
   const isFirst = states.find(other => screenOf(other.name) === screenOf(name))?.name === name
   const standsForOthers = isFirst || pictured.includes(name)
   const withAxe = soaking || standsForOthers
@@ -93,7 +93,7 @@ for (const { name, shows } of states) {
   )
 }
 
-test('the checks find English words and a key with two meanings, and the pretend language finds what is cut', async ({
+test('the checks detect English text and conflicting shortcuts, and the pseudo-locale reveals truncated text', async ({
   gallery: { page, open },
 }) => {
   await open('counter/empty', 'en', catalogues.en.counterText.emptyBasket)

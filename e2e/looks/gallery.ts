@@ -10,12 +10,12 @@ interface Gallery {
   page: Page
   /** Opens a state at 1280 by 720, and waits until it shows this text. */
   open(state: string, language: string, shows: string): Promise<void>
-  /** What the page has thrown since the last call. */
+  /** The errors that the page has thrown since the last call. */
   errors(): string[]
   close(): Promise<void>
 }
 
-/** Builds the gallery, and opens one window on it. */
+/** Builds the gallery and opens it in one window. */
 export async function openGallery(): Promise<Gallery> {
   const outDir = await mkdtemp(join(tmpdir(), 'box-office-gallery-'))
   const { root, plugins } = pageConfig()

@@ -1,4 +1,4 @@
-/** `npm run pictures:manual`: takes each picture that a page of the manual shows, from the gallery's state of that name. */
+/** `npm run pictures:manual` captures each screenshot in the manual from the gallery state of the same name. */
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { catalogues } from '#shared/languages/all'
@@ -11,7 +11,7 @@ const manual = readdirSync(docs, { recursive: true, encoding: 'utf8' })
   .map(name => readFileSync(join(docs, name), 'utf8'))
   .join('')
 
-/** The subject of these pictures stands below the first screenful. */
+/** The subject of these screenshots is below the fold. */
 const scrolled = new Set(['printer/receipt-printer'])
 
 const { page, open, close } = await openGallery()
@@ -20,7 +20,7 @@ for (const { name, shows } of states) {
   const picture = `pictures/${name.replace('/', '-')}.png`
   if (!manual.includes(picture)) continue
   await open(name, 'en', shows(catalogues.en))
-  // Parts of a screen load later.
+  // Parts of a screen load lazily.
   await page.waitForTimeout(1_000)
   if (scrolled.has(name))
     await page

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from './gallery'
 
-test('the tests of a missing port claim no success, and say where to find its name', async ({
+test('testing a missing port does not report success, and explains where to find the port name', async ({
   gallery: { page, open },
 }) => {
   await open('printer/missing-port', 'en', 'not responding')
@@ -13,14 +13,14 @@ test('the tests of a missing port claim no success, and say where to find its na
   await expect(advice.filter({ hasText: 'The drawer did not open' })).toBeVisible()
 })
 
-test('a share that cannot be reached has advice of its own', async ({ gallery: { page, open } }) => {
+test('an unreachable shared printer gets specific advice', async ({ gallery: { page, open } }) => {
   await open('printer/unreachable-share', 'en', 'FOYER-PC')
   await expect(page.getByRole('status').filter({ hasText: 'FOYER-PC' })).toContainText(
     'and the printer is shared',
   )
 })
 
-test('the counter names the sales that wait behind a paused one', async ({ gallery: { page, open } }) => {
+test('the counter lists the sales queued behind a paused one', async ({ gallery: { page, open } }) => {
   await open('printer/paused', 'en', 'T01-000412')
   await expect(page.getByRole('status', { name: 'Printing' })).toContainText(
     'Also waiting: T01-000414, T01-000413',
@@ -31,7 +31,7 @@ test('in a short window, a printer problem leaves room for the basket’s lines'
   gallery: { page, open },
 }) => {
   await open('printer/paused-with-basket', 'de', 'T01-000412')
-  // What a window of 960 by 600 leaves below its menu and the demo bar.
+  // The space left in a 960 by 600 window below its menu and the demo bar.
   await page.setViewportSize({ width: 960, height: 544 })
   const line = page.getByRole('complementary').getByRole('listitem').first()
   await expect(line).toBeInViewport({ ratio: 0.99 })

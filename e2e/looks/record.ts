@@ -1,4 +1,4 @@
-/** `npm run gallery:record` asks a real till of the demo venue what the gallery's screens need. */
+/** `npm run gallery:record` records the data for the gallery's screens from a real till running the demo venue. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'

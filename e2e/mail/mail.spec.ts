@@ -13,7 +13,7 @@ import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('tickets wait for a mail server, bounce at their order, and go to the right address', async ({
+test('ticket emails wait for a mail server, show a bounce on their order, and are sent to the correct address', async ({
   till,
 }) => {
   test.skip(!hasMailServers, needsMailServers)
@@ -21,7 +21,7 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   const counter = new CounterPage(page)
-  /** The address follows the key at once: none of its letters may be taken for a command. */
+  /** The address is typed straight after the shortcut, and none of its letters must be treated as a command. */
   const mailTo = async (address: string) => {
     await page.keyboard.press('Alt+m')
     await page.keyboard.type(address)
@@ -70,7 +70,7 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
 })
 
 test(
-  'a manager writes to the guests of a performance by keyboard, and is asked before it goes',
+  'a manager emails a performance’s customers by keyboard, and confirms before sending',
   inSoak,
   async ({ till }) => {
     const page = await till.openWindow()

@@ -8,20 +8,20 @@ import { eveningShiftMs } from '../drivers/clock'
 export interface MonkeyRecords {
   /** The tickets held for the customer at the till. */
   held: { tickets: number; totalMinor: number }
-  /** The orders that were made since the walk began, at any till. */
+  /** The orders created at any till since the walk began. */
   orders: readonly Order[]
-  /** What this till's drawer took, less what it gave. */
+  /** The net cash taken by this till's drawer. */
   cashMinor: number
   /** This till's audit records since the walk began: each step on an order, and who approved it. */
   steps: readonly { action: string; about: string; approvedBy: unknown }[]
-  /** The total and the claimed places of the event on the screen. */
+  /** The total and claimed number of places for the event on screen. */
   places: { all: number; claimed: number } | undefined
 }
 
-/** Reads the books directly from the cluster. `eventId` is the event on the screen. */
+/** Reads the `Books` directly from the cluster. `eventId` is the event on screen. */
 export type ReadBooks = (eventId: string | undefined) => Promise<MonkeyRecords>
 
-/** Opens a till's books. Ignores everything written before this call. */
+/** Creates a reader for a till's `Books`. It ignores everything written before this call. */
 export async function openBooks(cluster: Connection, terminalId: string): Promise<ReadBooks> {
   const since = idAt(Date.now() + eveningShiftMs)
   const sequences = await cluster.get(keyspace.ledger.key(terminalId))
@@ -38,7 +38,7 @@ export async function openBooks(cluster: Connection, terminalId: string): Promis
     ])
     const lines = held.kvs
       .map(kv => keyspace.basket.read(kv))
-      // Baskets of closed windows are still held, but do not belong to this walk.
+      // Baskets from closed windows are still held, but do not belong to this walk.
       .filter(({ aside, basketId }) => !aside && basketId >= since)
       .flatMap(basket => basket.lines)
     const known = made.kvs
@@ -58,7 +58,7 @@ export async function openBooks(cluster: Connection, terminalId: string): Promis
   }
 }
 
-/** The lowest id of this instant. Ids begin with their time, so later ids sort after it. */
+/** The lowest possible id for this instant. Ids start with a timestamp, so later ids sort after it. */
 function idAt(ms: number): string {
   const hex = ms.toString(16).padStart(12, '0')
   return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`
@@ -74,7 +74,7 @@ async function placesOf(cluster: Connection, eventId: string): Promise<MonkeyRec
   return { all, claimed: claimed.count }
 }
 
-/** The cash that an order brought, less what it gave back. */
+/** The cash taken for an order, less cash refunds. */
 function cashOf({ payments, refunds }: Order): number {
   const inDrawer = payments
     .filter(({ method, status }) => method === 'cash' && status !== 'pending' && status !== 'declined')

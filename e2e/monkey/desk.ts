@@ -9,9 +9,9 @@ export interface CounterState {
   totalMinor: number
   /** How many orders this till made since the walk began, paid or reserved. */
   made: number
-  /** The cash that this till took since then, less what it gave. */
+  /** The net cash that this till has taken since the walk began. */
   drawerMinor: number
-  /** The field that a key opened, and its text. */
+  /** The field opened by a shortcut, and its text. */
   field: { label: string; value: string } | undefined
   card: 'none' | 'asked' | 'declined' | 'unanswered'
 }

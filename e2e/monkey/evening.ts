@@ -12,7 +12,7 @@ export interface EveningOptions extends VenueOptions {
   lastsMs: number
   /** Runs this one walk instead of random walks. */
   only?: { show: string; presses: readonly MonkeyInput[] } | undefined
-  /** The fault that was put back into this build. */
+  /** The bug that was reintroduced into this build. */
   fault?: InjectedBug | undefined
   say(line: string): void
 }
@@ -33,10 +33,10 @@ export interface Evening {
 /** The shows that walks sell: numbered seats in several zones, and standing places. */
 const shows = ['The Salt Road', 'Ferry', 'Songs for the Homeward Boat', 'Night Freight']
 const habitsOfWalk = 12
-/** The time limit for shortening a failing list of presses. */
+/** The time limit for shrinking a failing list of presses. */
 const shortenMs = 120_000
 
-/** Runs walk after walk on separate tills, until the time is over or a rule is broken. */
+/** Runs successive walks on separate tills until time runs out or a rule is broken. */
 export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
   const { tills, seed, lastsMs, kills = false, only, fault, say } = options
   const venue = await prepareVenue(options)
@@ -65,12 +65,12 @@ export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
       }
       const sofar = presses.slice(0, broken.after + 1)
       if (!(await breaksAgain(sofar)) && !(await breaksAgain(sofar))) {
-        // The machine was too busy, or the finding needs a rare coincidence.
+        // Either the machine was too busy, or the finding depends on rare timing.
         say('not again in two tries')
         evening.once.push({ ...broken, presses: sofar, words: `${show}: ${inWords(sofar)}` })
         continue
       }
-      // Nobody needs the fewest keys for a fault that is known.
+      // There is no need to shrink the sequence for a known bug.
       const shortest = fault?.foundAs.test(last.how)
         ? sofar
         : await shorten(sofar, breaksAgain, () => performance.now() > stopsAt)

@@ -6,12 +6,12 @@ import { join } from 'node:path'
 
 const project = join(import.meta.dirname, '..', '..')
 
-/** A fixed bug that can be put back: each edit has today's source text and the faulty text. */
+/** A fixed bug that can be reintroduced. Each edit pairs the current source text with the faulty text. */
 export interface InjectedBug {
   tells: string
-  /** The walk's finding must match this; another finding does not count. */
+  /** The walk's finding must match this. Any other finding does not count as detecting the bug. */
   foundAs: RegExp
-  /** The walks favour habits with these presses. Otherwise a rare habit may not come up before the time is over. */
+  /** Walks favour habits that contain these presses. Otherwise a rare habit may not come up before time runs out. */
   near: string
   edits: readonly { file: string; now: string; was: string }[]
 }
@@ -124,7 +124,7 @@ export const faults: Readonly<Record<string, InjectedBug>> = {
   },
 }
 
-/** Returns the source with the fault in it. @throws Error unless the text to replace occurs exactly once */
+/** Returns the source with the bug applied. @throws Error unless the text to replace occurs exactly once */
 export async function withFault({ file, now, was }: InjectedBug['edits'][number], root = project): Promise<string> {
   const source = await readFile(join(root, file), 'utf8')
   const parts = source.split(now)
@@ -132,7 +132,7 @@ export async function withFault({ file, now, was }: InjectedBug['edits'][number]
   return parts.join(was)
 }
 
-/** Builds a copy of the application with the fault in it. `hostScript` starts it. */
+/** Builds a copy of the application with the bug applied. Use `hostScript` to start it. */
 export async function buildWith(fault: InjectedBug): Promise<{ hostScript: string; remove(): Promise<void> }> {
   const copy = await mkdtemp(join(tmpdir(), 'box-office-fault-'))
   const parts = ['electron', 'shared', 'renderer', 'resources', 'package.json']

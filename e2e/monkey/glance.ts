@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** A field that takes text, as its label names it. */
+/** A text field, identified by its label. */
 export interface VisibleField {
   label: string
   value: string
@@ -11,7 +11,7 @@ export interface Glance {
   /** Whether the selling keys apply: the counter is open, with no exchange and no PIN prompt. */
   isSelling: boolean
   event: string
-  /** Digits typed outside any form: a number of tickets, or cash. */
+  /** Digits typed outside any form: a ticket quantity or a cash amount. */
   typed: string
   /** How many tickets are in the basket, by price key. */
   byKey: Record<string, number>
@@ -23,27 +23,27 @@ export interface Glance {
   total: string
   /** How many parts of a split payment have been entered. */
   parts: number
-  /** The words on each enabled button that names a key. */
+  /** The label of each enabled button that shows a shortcut key. */
   labels: Record<string, string>
   /** Every other field on the screen. */
   fields: VisibleField[]
   /** The label of the focused field. */
   focus: string
   lastSale: string
-  /** Notices and alerts: why something is not done, or what went wrong. */
+  /** Notices and alerts that explain why an action was refused or what went wrong. */
   alerts: string[]
   /** Whether the total includes a discount, a fee or a tax on top of the tickets' prices. */
   hasExtras: boolean
   /** The places left, as the open event's header shows them. */
   left: number | undefined
-  /** The sum of the free seats of the map's zones; undefined without a map, or if a zone shows no number. */
+  /** The total of available seats in the map's zones. Undefined if there is no map or a zone shows no number. */
   leftOnMap: number | undefined
   /** All visible text except the time left to pay, which changes constantly. */
   text: string
   isBusy: boolean
 }
 
-/** Looks at the page once, without touching it. */
+/** Takes a snapshot of the page without interacting with it. */
 export async function glanceAt(page: Page): Promise<Glance> {
   // The TypeScript runner names functions with a helper that the page does not have.
   await page.evaluate('globalThis.__name ??= named => named')

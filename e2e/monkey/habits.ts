@@ -5,13 +5,13 @@ import { doesOf, type MonkeyInput } from './press'
 /** The PIN of the venue's manager. */
 export const supervisorPin = '4711'
 
-/** Stands for a name, a code or a sum that is drawn for each walk. */
+/** A placeholder for a name, code or amount, chosen at random for each walk. */
 const anyWord = '"…"'
 const words = [...surnames, ...firstNames, 'xmas10', 'WEIGH10', 'RAFFLE-50', 'EUR 20', 'fifty']
 
-/** What a cashier does in one go. Each word is one press. */
+/** Sequences that a cashier performs in one go. Each entry is one press. */
 const habits: readonly { often: number; does: readonly string[] }[] = [
-  // The everyday ones.
+  // Everyday actions.
   { often: 9, does: ['F1'] },
   { often: 4, does: ['F2'] },
   { often: 4, does: ['PageDown', 'F1', 'F1', 'F1', 'F1', 'F1', 'F1'] },
@@ -31,7 +31,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['Alt+b'] },
   { often: 1, does: ['Alt+w'] },
   { often: 1, does: ['F1', 'Alt+y'] },
-  // Ways to pay.
+  // Payment methods.
   { often: 2, does: ['F1', 'F9', 'Enter'] },
   { often: 2, does: ['F1', 'F9', 'Alt+n'] },
   { often: 2, does: ['F1', 'F9', 'Alt+u'] },
@@ -54,7 +54,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['F8', 'Enter', 'Escape'] },
   { often: 1, does: ['F8', 'Enter', `"${supervisorPin}"`, 'Enter'] },
   { often: 1, does: ['F1', 'F8', 'Enter', '"0000"', 'Enter', 'Escape'] },
-  // An order comes back: exchanged for less, for the same, or looked at.
+  // Reopening an order: exchanging it for a cheaper or equal ticket, or just viewing it.
   { often: 2, does: ['F1', 'Enter', 'scan:last-sale', 'Alt+x', 'F8', 'Enter', 'Escape', 'Escape'] },
   {
     often: 1,
@@ -69,7 +69,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
     does: ['F1', 'Enter', 'scan:last-sale', 'Alt+r', `"${supervisorPin}"`, 'Enter', 'click:Counter'],
   },
   { often: 1, does: ['F1', '5', '0', 'Enter', 'Alt+c', '"52"', 'Enter'] },
-  // With the pointer.
+  // Using the mouse.
   { often: 3, does: ['click:F1'] },
   { often: 2, does: ['F1', 'Enter', 'click:F2'] },
   { often: 2, does: ['F1', 'click:Exact'] },
@@ -77,17 +77,17 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['click:Zone_C', 'F1'] },
   { often: 2, does: ['click:20,42', 'click:22,44', 'F1'] },
   { often: 1, does: ['click:60,90', 'click:60,90'] },
-  // Seats by hand.
+  // Choosing seats manually.
   { often: 2, does: ['ArrowDown', 'ArrowLeft', 'Enter', 'Escape'] },
   { often: 1, does: ['ArrowDown', 'ArrowRight', 'Enter', 'Enter', 'Escape', 'F1'] },
-  // Finding.
+  // Searching.
   { often: 2, does: ['/', '"salt"', 'Enter'] },
   { often: 2, does: ['/', '"schub"', 'Escape'] },
   { often: 1, does: ['/', '"night"', 'Enter'] },
   { often: 1, does: ['Control+k', '"zimmermann"', 'Escape'] },
   { often: 1, does: ['scan:T01-000001', 'click:Counter'] },
   { often: 1, does: ['Control+ArrowRight', anyWord, 'Enter', 'Escape', 'click:Counter'] },
-  // A guest says her name, a code or a sum, and no field is open: on each screen, and in the middle of a sale.
+  // Typing a customer's name, a code or an amount with no field open, on each screen and in the middle of a sale.
   { often: 4, does: [anyWord, 'Enter', 'Escape', 'click:Counter'] },
   ...['Orders', 'Cash_drawer', 'Customers'].map(screen => ({
     often: 1,
@@ -98,7 +98,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
     does: ['F1', key, anyWord, 'Enter', 'Escape', 'click:Counter'],
   })),
   { often: 1, does: ['F1', 'Enter', 'scan:last-sale', anyWord, 'Enter', 'Escape', 'click:Counter'] },
-  // The counter's keys on an order's page.
+  // Counter shortcuts pressed on an order's page.
   ...[
     ['F9', 'Enter'],
     ['2', '0', '0', 'Enter'],
@@ -108,10 +108,10 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
     often: 2,
     does: ['F1', 'Control+Enter', '"Oona"', 'Enter', 'scan:last-sale', 'Alt+t', ...keys, 'click:Counter'],
   })),
-  // A split payment, with a voucher in its middle or the note at its end.
+  // A split payment, with a voucher partway through or a banknote at the end.
   { often: 2, does: ['F1', 'F10', '5', 'Enter', 'Alt+v', '"WEIGH10"', 'Enter', 'Enter', 'Enter'] },
   { often: 2, does: ['F1', 'F10', '5', 'Enter', 'Enter', '9', '0', 'Enter', 'F1'] },
-  // Slips.
+  // Accidental key presses.
   { often: 1, does: ['F1', 'Control+h', 'Escape'] },
   { often: 1, does: ['0', 'F1'] },
   { often: 1, does: ['1', '0', '0', '0', 'F1'] },
@@ -121,11 +121,11 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
 
 export interface WalkOptions {
   tills: number
-  /** How many habits. */
+  /** The number of habits. */
   length: number
-  /** Now and then a node dies. */
+  /** Whether a node is killed occasionally. */
   kills: boolean
-  /** Every other habit is one that has these presses, such as `F10 5`. */
+  /** Every second habit contains these presses, such as `F10 5`. */
   favours?: string | undefined
 }
 

@@ -5,12 +5,12 @@ import { eventSearch, palette } from './promised'
 const keyOf = ({ does }: MonkeyInput) => ('key' in does ? does.key : undefined)
 const isWord = ({ does }: MonkeyInput) => 'type' in does && /^\p{L}/u.test(does.type)
 
-/** Rule: money, places and trays change only after a key whose label said so. */
+/** Rule: money, places and trays change only after a key whose label announced that change. */
 export function needsItsKey(judged: MonkeyTransition): string | undefined {
   return byWord(judged) ?? byDeadKey(judged) ?? partsLost(judged) ?? digitsLeft(judged)
 }
 
-/** A word outside a field is a search. Neither it nor the Enter behind it books anything. */
+/** A word typed outside a field is a search. Neither the word nor the Enter after it records a transaction. */
 function byWord({ before, now, presses }: MonkeyTransition): string | undefined {
   const { focus } = before.glance
   const begunInSearch =
@@ -27,7 +27,7 @@ function byWord({ before, now, presses }: MonkeyTransition): string | undefined 
     : `a word was typed outside a field, and ${Math.abs(more)} places changed hands`
 }
 
-/** A key that the screen offers as a way to pay must not leave the next Enter to take cash. */
+/** A key shown as a payment method must take effect, so that the next Enter does not take cash instead. */
 function byDeadKey({ before, now, presses }: MonkeyTransition): string | undefined {
   const keys = presses.map(keyOf).join(' ')
   const label = before.glance.labels.F9
@@ -37,20 +37,20 @@ function byDeadKey({ before, now, presses }: MonkeyTransition): string | undefin
   return tookCash || didNothing ? `F9 says “${label}”, and asked for no card` : undefined
 }
 
-/** Only Esc, a click or the end of the sale takes the parts of a split away. */
+/** Only Esc, a click or the end of the sale clears the parts of a split payment. */
 function partsLost({ before, now, presses }: MonkeyTransition): string | undefined {
   const mayRemove = presses.some(
     press => !('type' in press.does) && !['Alt+v', 'Enter'].includes(keyOf(press) ?? ''),
   )
   const isSameSale = now.desk.made === before.desk.made && now.desk.tickets > 0
-  // The question for a supervisor covers the parts.
+  // The supervisor approval prompt hides the parts.
   const isCovered = now.glance.fields.some(({ label }) => label === 'PIN')
   return isSameSale && !mayRemove && !isCovered && now.glance.parts < before.glance.parts
     ? 'a part of the payment is gone, and no key took it back'
     : undefined
 }
 
-/** Digits end with their sale. */
+/** Typed digits are cleared when the sale ends. */
 function digitsLeft({ before, now, presses }: MonkeyTransition): string | undefined {
   const last = presses.at(-1)
   const isSold = now.desk.made > before.desk.made && now.desk.tickets === 0 && last && keyOf(last) === 'Enter'

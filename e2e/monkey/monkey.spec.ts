@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures'
 import { inSoak, onlyIn } from '../hosts'
 import { monkeyEvening } from './evening'
 
-/** No walk begins later than this. */
+/** No new walk starts after this time. */
 const lastsMs = 120_000
 
 for (const { name, seed, tills } of [

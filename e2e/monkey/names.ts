@@ -1,6 +1,6 @@
 const wordsOf = (text: string) => text.trim().split(/\s+/)
 
-/** 200 of the commonest English, Irish and German surnames. A language model listed them, not a census. */
+/** 200 common English, Irish and German surnames. The list comes from a language model, not a census. */
 export const surnames = wordsOf(`
   Smith Jones Taylor Brown Williams Wilson Johnson Davies Robinson Wright Thompson Evans Walker White
   Roberts Green Hall Wood Jackson Clarke Patel Khan Lewis James Phillips Mason Mitchell Rose Davis Cox

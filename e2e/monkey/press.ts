@@ -3,8 +3,8 @@ export interface MonkeyInput {
   /** The index of the till that gets the input. */
   at: number
   /**
-   * A key as Playwright names it, several characters that are typed one after another, a code that is scanned, or
-   * a click: on the button of a key (`F1`), on one that begins with a word (`Zone_B`), or at a share of the map (`40,55`).
+   * A key (by its Playwright name), a string to type, a code to scan, or a click. A click targets a shortcut's button
+   * (`F1`), a button whose label starts with the given text (`Zone_B`), or a position on the map in per cent (`40,55`).
    */
   does: { key: string } | { type: string } | { scan: string } | { click: string } | { kill: 'node' }
   /** Whether the cashier looks at the screen before the next press. */
@@ -14,7 +14,7 @@ export interface MonkeyInput {
 /** A placeholder code: scans the order number of the till's last sale. */
 export const lastSale = 'last-sale'
 
-/** Keys as they are printed on keyboards. */
+/** Key names as printed on a keyboard. */
 const printed: Record<string, string> = {
   Escape: 'Esc',
   Control: 'Ctrl',
@@ -41,8 +41,8 @@ function wordOf({ does }: MonkeyInput): string {
 }
 
 /**
- * Formats presses so that a person can repeat them. A dot means a look at the screen; presses with no dot between them
- * follow each other at once.
+ * Formats presses so that a person can repeat them. A dot marks a look at the screen. Presses with no dot between them
+ * follow without a pause.
  */
 export function inWords(presses: readonly MonkeyInput[]): string {
   const words: string[] = []
@@ -54,7 +54,7 @@ export function inWords(presses: readonly MonkeyInput[]): string {
   return words.join(' ')
 }
 
-/** One press, as `inWords` writes it. */
+/** Parses one press in the format of `inWords`. */
 export function doesOf(word: string): MonkeyInput['does'] {
   if (/^[“"]/.test(word)) return { type: word.slice(1, -1) }
   if (word.startsWith('scan:')) return { scan: word.slice('scan:'.length) }

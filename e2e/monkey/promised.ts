@@ -15,7 +15,7 @@ const opens: Record<string, string> = {
   'Control+ArrowDown': 'Customer name',
 }
 
-/** Another way to pay drops the cash that was typed. */
+/** Choosing another payment method discards the typed cash amount. */
 const otherWays = new Set(['Control+Enter', 'F9', 'F10', 'Alt+g', 'Alt+i'])
 
 /** The field of the command palette, which opens from anywhere. */
@@ -39,11 +39,11 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
 }
 
 /**
- * Predicts the desk after a press from what the screen promises; undefined if the screen promises nothing. `seen` is
- * the last look at the screen, which a quick cashier relies on.
+ * Predicts the `Desk` state after a press from the on-screen labels, or returns undefined if they imply nothing. `seen`
+ * is the last snapshot of the screen, which a fast cashier relies on.
  */
 export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance): CounterState | undefined {
-  // The form of a split takes digits and the ways to pay, wherever the focus is.
+  // The split payment form captures digits and payment keys, wherever the focus is.
   if (seen.parts > 0 || (!desk.field && seen.fields.some(({ label }) => label === opens.F10)))
     return undefined
   if ('type' in does) return typedInto(desk, does.type)
@@ -59,7 +59,7 @@ export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance
   if (/^[\d.]$/.test(key)) return { ...desk, typed: typedNext(desk.typed, key) }
   if (key === 'Backspace') return { ...desk, typed: desk.typed.slice(0, -1) }
   if (key === 'Escape' && desk.typed !== '') return { ...desk, typed: '' }
-  // Enter accepts a message's offer, and also confirms an undo.
+  // Enter accepts the action offered by a message, and also confirms an undo.
   if (key === 'Enter')
     return seen.alerts.some(alert => / Enter\b(?! (a|an|the) )/.test(alert)) || /Undo T\S+\?/.test(seen.text)
       ? undefined
@@ -75,16 +75,16 @@ export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance
 function typedInto(desk: CounterState, text: string): CounterState | undefined {
   const { field } = desk
   const most = field?.label === 'PIN' ? longestPin : undefined
-  // Outside a field, a word is a search, and changes nothing else.
+  // Outside a field, typing a word starts a search and changes nothing else.
   if (!field || field.label === opens.F10)
     return /^\p{L}/u.test(text) ? { ...desk, field: { label: palette, value: text } } : undefined
   return { ...desk, field: { ...field, value: (field.value + text).slice(0, most) } }
 }
 
-/** A key that is pressed twice repeats the first answer: it must never answer the next question. */
+/** Pressing a key twice repeats the first answer. It must never answer the next prompt. */
 function atCard(desk: CounterState, key: string): CounterState | undefined {
   const { card } = desk
-  // The Enter that ends a search is no answer.
+  // An Enter that submits a search does not answer the card prompt.
   if (key === 'Enter' && desk.field) return undefined
   if (card === 'asked' && key === 'Enter') return { ...desk, ...none, card: 'none' }
   if (card === 'asked' && key === 'Alt+n') return { ...desk, card: 'declined' }
@@ -123,7 +123,7 @@ const typedNext = (typed: string, key: string) =>
   /^\d{1,9}(\.\d{0,2})?$/.test(typed + key) ? typed + key : typed
 
 function soldForCash(desk: CounterState): CounterState | undefined {
-  // A supervisor is asked about comps first.
+  // Comps need supervisor approval first.
   if (desk.byKey.F8) return undefined
   const { typed, totalMinor, tickets, made } = desk
   const given = typed === '' ? totalMinor : Math.round(Number(typed) * 100)

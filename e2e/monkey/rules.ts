@@ -23,10 +23,11 @@ function keepsPromise(judged: MonkeyTransition): string | undefined {
   const sentence = whyNot(judged)
   if (sentence && blames.test(sentence) && !isShaken)
     return `nothing is wrong with the cluster, and the screen says “${sentence}”`
-  // "The card was not charged" is no excuse here: the till recorded an answer that the cashier never gave.
+  // "The card was not charged" is not a valid explanation here, because the till recorded an answer that the cashier
+  // never gave.
   const isMisheard = promised?.card === 'unanswered' && now.desk.card === 'declined'
   if (!promised || (sentence && !isMisheard)) return undefined
-  // After a sale the keys return to the default zone. A cashier who did not look has not seen its prices.
+  // After a sale the price keys return to the default zone. A cashier who did not look has not seen that zone's prices.
   if (
     promised.made > before.desk.made &&
     before.glance.promises.F1 !== now.glance.promises.F1 &&
@@ -61,7 +62,7 @@ function keepsWords({ before, now, presses, promised }: MonkeyTransition): strin
   return undefined
 }
 
-/** Basket, sum, banner and map agree with the cluster. */
+/** Rule: the basket, total, banner and map agree with the cluster. */
 function agrees({ now: { glance, desk, books } }: MonkeyTransition): string | undefined {
   const { held, orders } = books
   if (glance.areSeats && desk.card === 'none' && glance.tickets !== held.tickets)
@@ -99,7 +100,7 @@ function bannerLies({ status, totalMinor, payments }: Order, told: string): bool
   return status !== 'sold' || sums.some(sum => !true_.includes(Math.round(sum)))
 }
 
-/** Rule: cash enters or leaves the drawer only as the screen said, and with any approval that it needs. */
+/** Rule: cash enters or leaves the drawer only as shown on screen, and only with any required approval. */
 function countsMoney({ before, now, presses }: MonkeyTransition): string | undefined {
   const { orders, steps, cashMinor } = now.books
   const done = steps.slice(before.books.steps.length)
@@ -109,9 +110,9 @@ function countsMoney({ before, now, presses }: MonkeyTransition): string | undef
       return `a cashier’s ${action} of ${order.number} gave something away, and nobody said yes to it`
   }
   const moved = cashMinor - before.books.cashMinor
-  // The screen shows only the last of several steps between two looks; `keepsPromise` checks their sum.
+  // The screen shows only the last of several steps between two snapshots. `keepsPromise` checks their total.
   if (moved === 0 || done.length > 1) return undefined
-  // A cashier who opens an order without looking has already left the screen that showed the sum.
+  // A cashier who opens an order without looking has already left the screen that showed the amount.
   if (presses.some(({ does }) => 'scan' in does || ('key' in does && does.key === 'Alt+c'))) return undefined
   const sum = money(Math.abs(moved))
   const sold = orders.find(({ number }) => now.glance.lastSale.includes(number))
@@ -121,7 +122,7 @@ function countsMoney({ before, now, presses }: MonkeyTransition): string | undef
     : `${sum} ${moved > 0 ? 'came into' : 'left'} the drawer, and the screen does not say so`
 }
 
-/** Whether a step needs a supervisor. Judges by the result, independently of the product's own table. */
+/** Whether a step needs supervisor approval. This is derived from the result, independently of the product's own table. */
 function givesAway(action: string, { lines, exchanges = [] }: Order): boolean {
   const hasComp = lines.some(line => line.priceName === 'Comp' && line.priceMinor === 0 && !line.repriced)
   if (['sale', 'reservation', 'invoice-issued', 'payment-begun'].includes(action)) return hasComp

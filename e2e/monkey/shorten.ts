@@ -1,6 +1,6 @@
 /**
- * Shortens a list while it still reproduces the fault, until `isOver`: each try takes seconds at a real till. Faults
- * are mostly near the end, so it tries the list's tails first, then removes parts, the longest first.
+ * Shrinks a list for as long as it still reproduces the bug, stopping at `isOver` because each attempt takes seconds on a
+ * real till. Bugs are usually near the end, so it tries suffixes first and then removes chunks, longest first.
  */
 export async function shorten<Item>(
   list: readonly Item[],

@@ -4,7 +4,7 @@ import { inSoak, onlyIn } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { surnames } from './names'
 
-/** Milliseconds between keys. The till takes the quick ones for a scanner's. */
+/** Milliseconds between keys. The till treats the faster speed as scanner input. */
 const speeds = [0, 45]
 
 test.describe.configure({ mode: 'parallel' })

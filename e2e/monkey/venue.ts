@@ -16,15 +16,15 @@ import { type Broken, type MonkeyCounter, walk } from './walk'
 export interface VenueOptions {
   browser: Browser
   tills: 1 | 2
-  /** Whether nodes die during the walks. Only then does the venue need three. */
+  /** Whether nodes are killed during the walks. The venue needs three nodes only in that case. */
   kills?: boolean
   /** The browser host's built script, to start a different build. */
   hostScript?: string | undefined
 }
 
 /**
- * Prepares the demo venue so that every walk starts from the same state. Some faults show only while certain seats are
- * free, so the same keys would not reproduce them after earlier walks have sold those seats.
+ * Prepares the demo venue so that every walk starts from the same state. Some bugs appear only while certain seats are
+ * available, so the same keys would not reproduce them after earlier walks had sold those seats.
  */
 export async function prepareVenue({ browser, tills, kills, hostScript }: VenueOptions) {
   const start = (dataDir: string, options?: TillDriverOptions) =>

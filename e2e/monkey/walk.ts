@@ -8,14 +8,14 @@ import { lastSale, type MonkeyInput } from './press'
 import { palette, promised } from './promised'
 import { rules } from './rules'
 
-/** A till's window with a cashier signed in, and its books. */
+/** A till window with a cashier signed in, and a reader for its `Books`. */
 export interface MonkeyCounter {
   page: Page
   terminalId: string
   readBooks: ReadBooks
 }
 
-/** A rule that was broken, after how many presses, and how. */
+/** A rule violation: which rule was broken, how, and after how many presses. */
 export interface Broken {
   rule: keyof typeof rules
   how: string
@@ -25,24 +25,27 @@ export interface Broken {
 
 export interface Walking {
   counters: readonly MonkeyCounter[]
-  /** Ends a node of the cluster; it comes back by itself. */
+  /** Kills a cluster node, which then restarts automatically. */
   killNode(): Promise<void>
-  /** When the last node died, by `performance.now()`. */
+  /** When a node was last killed, as a `performance.now()` value. */
   shakenAt(): number
 }
 
-/** The gap between the keys of a cashier who does not look: longer than a barcode scanner's. */
+/** The gap between key presses for a cashier who is not watching the screen. It is longer than a barcode scanner's. */
 const hastyMs = 50
-/** How long the screen may take to show what it promised, even on a busy machine. */
+/** How long the screen may take to show the expected result, even on a busy machine. */
 const patienceMs = 6_000
-/** A wrong screen that has not changed for this long counts as final. */
+/** An incorrect screen that has not changed for this long is considered final. */
 const surelyStillMs = 2_500
-/** A screen that has not changed for this long has settled. Longer than the page buffers quick keys. */
+/**
+ * A screen that has not changed for this long has settled. This exceeds the time for which the page buffers rapid key
+ * presses.
+ */
 const stillMs = 130
 /** How long after a node's death the till may report cluster trouble. */
 const shakenMs = 15_000
 
-/** Does these presses, and checks the rules at each look at the screen. @returns the first rule that is broken */
+/** Performs the presses, checking the rules at each screen snapshot. @returns the first broken rule */
 export async function walk(walking: Walking, presses: readonly MonkeyInput[]): Promise<Broken | undefined> {
   const last = await Promise.all(walking.counters.map(momentOf))
   let begun = 0
@@ -73,7 +76,10 @@ async function momentOf({ page, terminalId, readBooks }: MonkeyCounter): Promise
   return { address: page.url(), glance, books, desk: deskOf(glance, books, terminalId) }
 }
 
-/** On a busy machine a screen can open after the look that waited for it. Its own search then rightly gets the next word. */
+/**
+ * On a busy machine, a screen can open after the snapshot that was waiting for it. The next word then correctly goes to
+ * that screen's search field.
+ */
 const hasArrived = (before: MonkeySnapshot, now: MonkeySnapshot) =>
   before.address === now.address &&
   !now.address.includes('#/counter') &&
@@ -81,7 +87,7 @@ const hasArrived = (before: MonkeySnapshot, now: MonkeySnapshot) =>
   now.desk.field !== undefined &&
   now.desk.field.label !== palette
 
-/** Polls until the page has settled and keeps every rule. Reports a rule that is still broken at the end. */
+/** Polls until the page has settled and satisfies every rule. Reports any rule that is still broken at the timeout. */
 async function settled(
   walking: Walking,
   done: { counter: MonkeyCounter; before: MonkeySnapshot; presses: readonly MonkeyInput[] },
@@ -124,7 +130,8 @@ async function settled(
 async function perform({ counters, killNode }: Walking, { at, does }: MonkeyInput): Promise<void> {
   const page = counters[at]?.page
   if (!page) throw new Error(`there is no till ${at + 1}`)
-  // The rules cannot tell from the screen whether the till will take a hasty Enter for a slip, so Shift rules that out.
+  // The rules cannot predict from the screen whether the till will treat a quick Enter as accidental, so press Shift
+  // first to prevent that.
   if ('key' in does && does.key === 'Enter') await page.keyboard.press('Shift')
   if ('key' in does) await page.keyboard.press(does.key)
   else if ('type' in does) await type(page, does.type)
@@ -133,7 +140,7 @@ async function perform({ counters, killNode }: Walking, { at, does }: MonkeyInpu
   else await killNode()
 }
 
-/** Presses a key for each character. Playwright has none for a letter such as ë, and would insert it without a press. */
+/** Presses a key for each character. Playwright has no key for letters such as ë, and would insert them without a key event. */
 async function type(page: Page, text: string): Promise<void> {
   for (const key of text) {
     if (/\p{ASCII}/u.test(key)) await page.keyboard.type(key, { delay: hastyMs })

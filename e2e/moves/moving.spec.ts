@@ -16,7 +16,7 @@ import { SignInPage } from '../pages/sign-in-page'
 const hall = { rows: 6, seats: 20 }
 const withoutTwoRows = ({ seatId }: PlanSeat) => (/^s1-[12]-/.test(seatId) ? null : undefined)
 
-test('a manager moves a run to a plan with a pit: forty guests get new seats, and their old tickets stay valid', async ({
+test('a manager moves a run to a plan with a pit, forty customers get new seats, and their old tickets stay valid', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -47,7 +47,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
   }
   const code = textOf(Uint8Array.from([...packTicket(atHome), ...new Uint8Array(signatureBytes)]))
 
-  await test.step('the performances in which nobody loses a seat move with one key', async () => {
+  await test.step('performances in which no customer loses a seat are moved with one key', async () => {
     await hands.click(page.getByRole('link', { name: 'Manage', exact: true }))
     await hands.click(page.getByRole('link', { name: 'Halls', exact: true }))
     await hands.click(page.getByText('Move performances…'))
@@ -56,7 +56,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     await expect(page.getByText('2 performances moved.')).toBeVisible()
   })
 
-  await test.step('a seat that is sold meanwhile is not given twice, and one party gets its second proposal', async () => {
+  await test.step('a seat sold during the move is not allocated twice, and one party gets its second suggestion', async () => {
     await hands.click(page.getByRole('link', { name: 'Reseat…' }))
     const proposals = page.getByRole('radiogroup').first().getByRole('radio')
     await expect(proposals.first()).toHaveAccessibleName(/^Row 3, seats 1, 2/)
@@ -72,7 +72,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     expect(hands.pressed).toBe(8)
   })
 
-  await test.step('the ticket at home shows the new seat, until the list is found again and printed', async () => {
+  await test.step('scanning an old ticket shows the new seat, until the replacement tickets are printed from the list', async () => {
     await scan(page, code)
     await expect(
       page.getByText('The scanned ticket is valid. The seat is now Section 1, Row 5, seat 1.'),
@@ -89,7 +89,7 @@ test('a manager moves a run to a plan with a pit: forty guests get new seats, an
     await expect(page.getByRole('alert')).toContainText('The scanned ticket has been replaced')
   })
 
-  await test.step('the same code gives the same warning when it is pasted into Find or do', async () => {
+  await test.step('the same code gives the same warning when pasted into Search', async () => {
     await page.evaluate(() => location.assign('#/orders'))
     await expect(page.getByText('The scanned ticket has been replaced')).toBeHidden()
     await page.keyboard.press('Control+k')

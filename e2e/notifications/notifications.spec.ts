@@ -7,7 +7,7 @@ import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 
 test(
-  'a notification in the middle of a sale takes no focus, no key and no room, and stays in a list',
+  'a notification during a sale takes no focus, keys or space, and is kept in a list',
   journey,
   async ({ counter, till }) => {
     const { page } = counter

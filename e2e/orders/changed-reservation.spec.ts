@@ -7,7 +7,7 @@ import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
 test(
-  'a reservation loses a ticket, gets a child, a note and a further seat, and is collected in two parts',
+  'a reservation has a ticket removed, gains a child ticket, a note and another seat, and is collected in two parts',
   journey,
   async ({ till }) => {
     const counter = await openCounter(till)
@@ -43,7 +43,7 @@ test(
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Night Freight')
     await expect(counter.basket).not.toContainText('€133')
     await open()
-    // The keys that follow at once are for the order, too.
+    // Keys pressed immediately afterwards also apply to the order.
     await press('Alt+o')
     await expect(page.getByText(/^Changing reservation/)).toBeVisible()
     await press('F1', 'Enter', '5', 'Delete')
@@ -66,13 +66,13 @@ test(
     await open()
     await press('Alt+t')
     await expect(acts).toContainText('Exact cash€95.00')
-    // As at the counter, too little cash and the card's key leave the rest to the card.
+    // As at the counter, entering too little cash and pressing the card key puts the remainder on the card.
     await press('2', '0', 'F9')
     await expect(acts).toContainText(/Cash.*€20\.00.*Card.*€75\.00/)
   },
 )
 
-test('a pick-up keeps its article with its split', async ({ counter }) => {
+test('a collection keeps its merchandise item while a split payment is open', async ({ counter }) => {
   const { page, lastSale } = counter
   const orders = new OrdersPage(page)
   const { press } = countKeys(page)
@@ -91,12 +91,12 @@ test('a pick-up keeps its article with its split', async ({ counter }) => {
   await orders.openOrder(number)
   await expect(form).toContainText('1 × Programme')
   await expect(form).toHaveText(entered)
-  // Without a split, the next visit begins with the tickets alone.
+  // Without a split payment, the form reopens with only the tickets.
   await press('Escape', 'Escape', 'Escape', 'Escape', 'Alt+t')
   await expect(form).toContainText('Exact cash€32.00')
 })
 
-test('money for a card is due back until the cashier confirms it, also after a reload', async ({ till }) => {
+test('a card refund stays due until the cashier confirms it, even after a reload', async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { page, lastSale, tender } = counter
   const { press } = countKeys(page)
@@ -120,7 +120,7 @@ test('money for a card is due back until the cashier confirms it, also after a r
   await expect(page.getByRole('main')).not.toContainText('has just updated this order')
 })
 
-test('an undone card sale asks for its refund only until that is confirmed', async ({ till }) => {
+test('an undone card sale prompts for its refund only until the refund is confirmed', async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { press } = countKeys(counter.page)
   await counter.openEvent('Night Freight')
@@ -136,7 +136,7 @@ test('an undone card sale asks for its refund only until that is confirmed', asy
 })
 
 test(
-  'a scan does not answer a question, and a cashier takes the till over with her PIN',
+  'a scan does not answer a prompt, and a cashier takes over the till with her PIN',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })

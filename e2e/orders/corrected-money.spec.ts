@@ -41,7 +41,7 @@ for (const how of ['a correction', 'a supervisor’s PIN'])
     await expect(task).toBeHidden()
   })
 
-test('a deposit is corrected with the keys of any other payment', async ({ counter }) => {
+test('a deposit is corrected with the same keys as any other payment', async ({ counter }) => {
   const { page, lastSale } = counter
   const { acts } = new OrdersPage(page)
   const { press } = countKeys(page)
@@ -59,7 +59,7 @@ test('a deposit is corrected with the keys of any other payment', async ({ count
   await expect(acts).not.toContainText('Correct the cash received')
 })
 
-test('an exchange says that money goes back on the card only until that is confirmed', async ({ till }) => {
+test('an exchange shows its card refund reminder only until the refund is confirmed', async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { page, lastSale, tender } = counter
   const { press } = countKeys(page)
@@ -80,7 +80,7 @@ test('an exchange says that money goes back on the card only until that is confi
   await expect(page.getByText('is refunded to the card')).toBeHidden()
 })
 
-test('the reminder of a card refund comes back after a power cut, with a warning', async ({
+test('the card refund reminder reappears after a power cut, with a warning', async ({
   till,
   startTill,
 }) => {
@@ -116,7 +116,7 @@ test('the reminder of a card refund comes back after a power cut, with a warning
   await folder.remove()
 })
 
-test('fifty was typed and twenty received: what was tendered is re-entered, with the change in large figures', async ({
+test('cash received is corrected from fifty to twenty, and the change is shown in large figures', async ({
   counter,
   till,
 }) => {

@@ -13,7 +13,7 @@ import { OrdersPage } from '../pages/orders-page'
 const event = 'The Salt Road' // zone D, the back of the balcony, is €18; zone C, its front, €26
 const [back, front] = ['Balcony, row S', 'Balcony, row P']
 
-/** Sells the last `count` free seats of a row to adults; other tests at this till need the first seats. */
+/** Sells the last `count` available seats in a row as adult tickets. Other tests at this till need the first seats. */
 async function sell(counter: CounterPage, row: string, count: number) {
   await counter.openEvent(event)
   await counter.goToRow(row)
@@ -37,7 +37,7 @@ async function beginExchange(counter: CounterPage, number: string, shown = event
   return { orders, exchange }
 }
 
-/** Clicks the last free seat of a row. */
+/** Clicks the last available seat in a row. */
 async function take(counter: CounterPage, row: string): Promise<string> {
   await counter.goToRow(row)
   const seat = String((await counter.freeSeats()).at(-1))
@@ -47,7 +47,7 @@ async function take(counter: CounterPage, row: string): Promise<string> {
 }
 
 test(
-  'an upgrade to a dearer seat is paid in cash, and another till sees the old seat free at once',
+  'an upgrade to a more expensive seat is paid in cash, and another till immediately sees the old seat as available',
   journey,
   async ({ counter, till }) => {
     const { number, seats } = await sell(counter, back, 1)
@@ -83,7 +83,7 @@ test(
   },
 )
 
-test('one ticket gets another seat for nothing: the page’s key, the seat, Enter', async ({
+test('one ticket moves to another seat at no charge with the shortcut, the seat and Enter', async ({
   counter,
   till,
 }) => {
@@ -109,7 +109,7 @@ test('one ticket gets another seat for nothing: the page’s key, the seat, Ente
   expect(order).toMatchObject({ totalMinor: 36_00, refunds: [], exchanges: [{ differenceMinor: 0 }] })
 })
 
-test('B takes the best seats for all that come back, and a ticket too few is asked about', async ({
+test('B picks the best available seats for all returned tickets, and choosing too few prompts for confirmation', async ({
   counter,
 }) => {
   const { number } = await sell(counter, back, 2)
@@ -130,7 +130,7 @@ test('B takes the best seats for all that come back, and a ticket too few is ask
 })
 
 test(
-  'to another, cheaper event, and the difference goes back in cash with a supervisor’s yes',
+  'to a cheaper event, with the difference refunded in cash after supervisor approval',
   inSoak,
   async ({ counter, till }) => {
     await setPin(till, '4711')
@@ -145,14 +145,14 @@ test(
     await counter.page.keyboard.type('4711')
     await counter.page.keyboard.press('Enter')
     await expect(exchange.done(1)).toContainText('Refund €2.00 in cash')
-    // The next customer gets the performance that was being sold.
+    // The counter returns to the performance that was being sold, ready for the next customer.
     await expect(counter.page.getByRole('heading', { level: 1 })).not.toHaveText('Night Freight')
     const order = await storedOrder(till, number)
     expect(order).toMatchObject({ totalMinor: 16_00, refunds: [{ method: 'cash', amountMinor: 2_00 }] })
   },
 )
 
-test('the difference goes onto a gift card with a supervisor’s yes', inSoak, async ({ counter, till }) => {
+test('the difference is refunded to a gift card with supervisor approval', inSoak, async ({ counter, till }) => {
   await setPin(till, '4711')
   const keys = await giveGiftCard(till, 'GIFTBACK')
   keys.close()
@@ -172,7 +172,7 @@ test('the difference goes onto a gift card with a supervisor’s yes', inSoak, a
   ])
 })
 
-test('left midway, nothing is changed and its seats are free', inSoak, async ({ counter, till }) => {
+test('an abandoned exchange changes nothing and releases its seats', inSoak, async ({ counter, till }) => {
   const { number } = await sell(counter, back, 1)
   const other = await openCounter(till, 'manager')
   await other.openEvent(event)
@@ -190,7 +190,7 @@ test('left midway, nothing is changed and its seats are free', inSoak, async ({ 
   await other.page.close()
 })
 
-test('a customer who is being served comes first, and a reload keeps the exchange', async ({ counter }) => {
+test('a sale in progress takes priority, and the exchange survives a reload', async ({ counter }) => {
   const { number } = await sell(counter, back, 1)
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')
@@ -207,7 +207,7 @@ test('a customer who is being served comes first, and a reload keeps the exchang
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 })
 
-test('the difference on a card is exchanged once the device has charged it', async ({ counter, till }) => {
+test('an exchange paid by card completes once the card terminal has charged the difference', async ({ counter, till }) => {
   const { number } = await sell(counter, back, 1)
   const { exchange } = await beginExchange(counter, number)
   await take(counter, front)
@@ -228,7 +228,7 @@ test('the difference on a card is exchanged once the device has charged it', asy
 })
 
 test(
-  'cash beside a card stays in hand when the card is declined, and goes back when the exchange is left',
+  'the cash part of a split is kept when the card is declined, and returned when the exchange is abandoned',
   inSoak,
   async ({ counter, till }) => {
     const { page, tender, basket } = counter
@@ -246,7 +246,7 @@ test(
       await expect(tender).toContainText('You have already taken €5.00 in cash.')
     }
     await declineBesideCash()
-    // The cash also outlasts the basket's last seat.
+    // The cash is kept even after the last seat is removed from the basket.
     await basket.getByRole('button', { name: /^Remove Row/ }).click()
     await expect(basket).toContainText('No new seat chosen yet')
     await page.getByRole('button', { name: /^Cancel/ }).click()
@@ -268,7 +268,7 @@ test(
   },
 )
 
-test('a difference that goes back in two ways names each sum', inSoak, async ({ till }) => {
+test('a difference refunded by two methods shows each amount', inSoak, async ({ till }) => {
   ;(await giveGiftCard(till, 'GIFT-TWO')).close()
   const counter = await openCounter(till, 'manager')
   const { press } = countKeys(counter.page)
@@ -289,7 +289,7 @@ test('a difference that goes back in two ways names each sum', inSoak, async ({ 
 })
 
 test(
-  'a card without an answer is asked about in a window that knows nothing of it, and what it took goes back',
+  'an unconfirmed card payment is queried in a fresh window, and any charge is refunded',
   inSoak,
   async ({ counter, till }) => {
     const { number } = await sell(counter, back, 1)
@@ -308,7 +308,7 @@ test(
     await stopped.getByRole('button', { name: 'Dismiss' }).click()
     await expect(counter.lastSale).not.toContainText('card')
 
-    // As after a power cut: only the cluster remembers.
+    // As after a power cut, only the cluster has a record of the payment.
     const again = await openCounter(till, 'manager')
     await again.page.getByRole('button', { name: 'Resolve' }).click()
     const orders = new OrdersPage(again.page)
@@ -325,7 +325,7 @@ test(
   },
 )
 
-test('two customers change seats, and each order says so', inSoak, async ({ counter, till }) => {
+test('two customers swap seats, and both orders record the swap', inSoak, async ({ counter, till }) => {
   const one = await sell(counter, back, 1)
   const another = await sell(counter, 'Balcony, row Q', 1)
   const manager = await openCounter(till, 'manager')
@@ -344,7 +344,7 @@ test('two customers change seats, and each order says so', inSoak, async ({ coun
   await manager.page.close()
 })
 
-test('the exchange of a ticket of years ago begins at the performance that is being sold', async ({
+test('exchanging a ticket from years ago starts at the performance currently being sold', async ({
   counter,
   till,
 }) => {

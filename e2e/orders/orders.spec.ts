@@ -7,7 +7,7 @@ import { SignInPage } from '../pages/sign-in-page'
 
 const event = 'Night Freight'
 
-/** Sells two adults for exact cash. @returns the order's number. */
+/** Sells two adult tickets for exact cash. @returns the order number */
 async function sellTwo(counter: CounterPage): Promise<string> {
   const { page } = counter
   if (!(await counter.basket.isVisible())) await page.getByRole('link', { name: 'Counter' }).click()
@@ -21,7 +21,7 @@ async function sellTwo(counter: CounterPage): Promise<string> {
 }
 
 test(
-  'a customer comes back with a ticket: the order is found by its number, and one of two goes back',
+  'a customer returns with a ticket, the order is found by number, and one of its two tickets is refunded',
   inBothHosts(journey),
   async ({ counter, till }) => {
     const number = await sellTwo(counter)
@@ -29,7 +29,7 @@ test(
     await new SignInPage(page).signInAs('manager')
     const orders = new OrdersPage(page)
     await orders.open()
-    // As people say it: without the zeros.
+    // The number as people say it, without the leading zeros.
     await orders.find(number.replace(/-0+/, '-').toLowerCase())
     await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 
@@ -52,7 +52,7 @@ test(
   },
 )
 
-test('a slip of the hand: a sale is void right after it was made, by keys alone', async ({ counter }) => {
+test('an accidental sale is voided straight away, using only the keyboard', async ({ counter }) => {
   const number = await sellTwo(counter)
   const { page } = counter
   const orders = new OrdersPage(page)
@@ -70,7 +70,7 @@ test('a slip of the hand: a sale is void right after it was made, by keys alone'
   await expect(orders.list).toContainText('Void')
 })
 
-test('a reservation made at the counter is found by its name, collected in two parts, and the change is told', async ({
+test('a counter reservation is found by name and collected in two parts, and the change is shown', async ({
   counter,
 }) => {
   await counter.openEvent(event)
@@ -89,13 +89,13 @@ test('a reservation made at the counter is found by its name, collected in two p
   await expect(orders.acts).toContainText('Exact cash')
   await keyboard.type('30')
   await expect(orders.acts).toContainText('€2.00 short')
-  // Twelve on a card, and the rest in cash.
+  // €12 by card and the rest in cash.
   for (const key of ['Escape', 'F10', ...'12', 'F9']) await keyboard.press(key)
   await expect(orders.acts).toContainText('Still to pay€20.00')
   for (const key of [...'38', 'Enter']) await keyboard.press(key)
   await expect(orders.acts).toContainText('€18.00')
   await keyboard.press('Enter')
-  // The order is stored as paying before the card is charged: it survives a reload and keeps its places.
+  // The order is stored as `paying` before the card is charged, so it survives a reload and keeps its places.
   await expect(counter.tender).toContainText('Key €12.00 into the card terminal')
   await expect(counter.tender).toContainText('Put the €38.00 cash in the drawer')
   await counter.page.reload()
@@ -109,7 +109,7 @@ test('a reservation made at the counter is found by its name, collected in two p
   await expectAccessible(counter.page)
 })
 
-test('a code that opens nothing says so', async ({ counter }) => {
+test('an unrecognised code shows a message', async ({ counter }) => {
   const orders = new OrdersPage(counter.page)
   await orders.open()
   await orders.find('T01-999999')
@@ -120,7 +120,7 @@ test('a code that opens nothing says so', async ({ counter }) => {
 })
 
 test(
-  'an order of another till opens, and what happens to it there shows here at once',
+  'an order from another till opens, and changes made there appear here immediately',
   inSoak,
   async ({ counter, till, startTill }) => {
     const number = await sellTwo(counter)
@@ -145,13 +145,13 @@ test(
   },
 )
 
-test('a seat leads to its order, and a free one says that it is free', async ({ counter }) => {
+test('a sold seat leads to its order, and an unsold seat is reported as available', async ({ counter }) => {
   const orders = new OrdersPage(counter.page)
   await orders.open()
   await orders.search.fill('Row A 1')
   await expect(counter.page.getByText(/^\d+\+? orders?$/)).toBeVisible()
   await expect(orders.list.getByRole('row').nth(1)).toContainText(/Row A, seats? 1\b/)
-  // Several events have this seat. Enter leads into the list, as the arrow does, and the next Enter opens.
+  // Several events have this seat. Enter moves into the list, like the arrow key, and a second Enter opens the result.
   await orders.search.press('Enter')
   await expect(orders.list.getByRole('link').first()).toBeFocused()
   await orders.search.press('ArrowDown')
@@ -159,7 +159,7 @@ test('a seat leads to its order, and a free one says that it is free', async ({ 
   await expect(counter.page.getByRole('heading', { level: 1 })).toContainText(/^[TF]\d\d-\d{6}$/)
 })
 
-test('a buyer is made at the counter while they stand there, and their order is found by their name', async ({
+test('a customer is created at the counter during a sale, and their order is found by name', async ({
   counter,
 }) => {
   const { page } = counter
@@ -198,7 +198,7 @@ test('a buyer is made at the counter while they stand there, and their order is 
   await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
 })
 
-test('the change of a collection replaces what an earlier undo gave back', async ({ counter }) => {
+test('the change from a collection replaces the refund shown for an earlier undo', async ({ counter }) => {
   const { page, lastSale, basket } = counter
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key)

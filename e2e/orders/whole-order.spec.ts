@@ -5,7 +5,7 @@ import { OrdersPage } from '../pages/orders-page'
 
 const event = 'Night Freight' // an adult is €16
 
-test('a deposit after a declined card shows its change, and its pick-up is not undone at the counter', async ({
+test('a deposit after a declined card shows its change, and its collection cannot be undone at the counter', async ({
   counter,
 }) => {
   const { page, lastSale, tender } = counter
@@ -36,7 +36,7 @@ test('a deposit after a declined card shows its change, and its pick-up is not u
   )
 })
 
-test('Enter neither releases nor voids a whole order of which a part is chosen', async ({ counter }) => {
+test('Enter neither releases nor voids a whole order when only part of it is selected', async ({ counter }) => {
   const { page, lastSale } = counter
   const { acts } = new OrdersPage(page)
   const { press } = countKeys(page)
@@ -58,7 +58,7 @@ test('Enter neither releases nor voids a whole order of which a part is chosen',
   }
 })
 
-test('F9 refunds to the card, and a key that a form does not take says so and holds Enter back', async ({
+test('F9 refunds to the card, and a key that the form does not support shows a message and blocks the next Enter', async ({
   till,
 }) => {
   const counter = await openCounter(till, 'manager')
@@ -80,7 +80,7 @@ test('F9 refunds to the card, and a key that a form does not take says so and ho
   await expect(confirm).toContainText('Refund €16.00 by card')
 })
 
-test('a key right behind a digit is for the ticket that the digit has chosen', async ({ till }) => {
+test('a key pressed straight after a digit applies to the ticket that the digit selected', async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { page } = counter
   const { acts } = new OrdersPage(page)

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-/** The kiosk, used with a finger. It counts the touches. */
+/** Page object for the kiosk, operated by touch. It counts the taps. */
 export class AudiencePage {
   readonly basket: Locator
   readonly cards: Locator
@@ -22,7 +22,7 @@ export class AudiencePage {
     this.touches++
   }
 
-  /** Opens the earliest performance of this name. */
+  /** Opens the earliest performance with this name. */
   open(name: string): Promise<void> {
     return this.touch(this.cards.filter({ hasText: name }).first())
   }
@@ -31,7 +31,7 @@ export class AudiencePage {
     return this.touch(this.page.getByRole('radio', { name }))
   }
 
-  /** Fills in the form of this name, field by field, and sends it. */
+  /** Fills in the named form field by field, and submits it. */
   async send(name: string, fields: Record<string, string>): Promise<void> {
     const form = this.page.getByRole('form', { name })
     for (const [label, value] of Object.entries(fields)) await form.getByLabel(label).fill(value)

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import type { TillDriver, TillWindowOptions } from '../drivers/till'
 import { type DemoRole, SignInPage } from './sign-in-page'
 
-/** A further window of `till`, with somebody of the demo venue signed in. */
+/** Opens another window of `till` and signs in a demo user. */
 export async function openCounter(
   till: TillDriver,
   role: DemoRole = 'cashier',
@@ -13,7 +13,7 @@ export async function openCounter(
   return new CounterPage(page)
 }
 
-/** The counter, as a cashier works with it. */
+/** Page object for the counter. */
 export class CounterPage {
   readonly basket: Locator
   readonly tender: Locator
@@ -52,7 +52,7 @@ export class CounterPage {
     await this.page.getByRole('combobox', { name: 'Search events' }).fill(text)
   }
 
-  /** The number of places left that the head of the open event shows. */
+  /** The number of places left, as shown in the open event's header. */
   async placesLeft(): Promise<number> {
     const text = await this.page
       .getByText(/^[\d,]+ left$/)
@@ -61,7 +61,7 @@ export class CounterPage {
     return Number(text?.replace(/\D/g, ''))
   }
 
-  /** Moves the keyboard focus to a row, such as `Balcony, row T`. Its seats become options, placed as drawn. */
+  /** Moves the keyboard focus to a row, such as `Balcony, row T`. Its seats become options, positioned where they are drawn. */
   async goToRow(row: string): Promise<void> {
     const [section = '', label = ''] = row.split(', row ')
     await this.page.getByLabel('Go to section').selectOption({ label: section })
@@ -73,7 +73,7 @@ export class CounterPage {
     return this.page.getByRole('option', { name: new RegExp(`seat ${label}\\b`) })
   }
 
-  /** The numbers of the free seats of that row, from one side to the other. */
+  /** The numbers of the available seats in that row, from one side to the other. */
   async freeSeats(): Promise<number[]> {
     const names = await this.page
       .getByRole('option', { name: /seat \d+, Zone/ })
@@ -81,9 +81,9 @@ export class CounterPage {
     return names.map(name => Number(/seat (\d+)/.exec(name)?.[1]))
   }
 
-  /** The middle of a seat where it is drawn. */
+  /** The on-screen centre of a seat. */
   async middleOf(label: string): Promise<{ x: number; y: number }> {
-    // The map may still be moving to the row: waits until two readings give the same position.
+    // The map may still be scrolling to the row, so wait until two readings give the same position.
     let before = ''
     for (;;) {
       const box = await this.seat(label).boundingBox()
@@ -101,7 +101,7 @@ export class CounterPage {
     await this.page.mouse.click(x, y)
   }
 
-  /** The places of the numbered seats in the basket, as its lines name them. */
+  /** The labels of the numbered seats in the basket. */
   seatsHeld(): Promise<string[]> {
     return this.basket.getByText(/^Row [A-Z]+, seat \d+$/).allTextContents()
   }

@@ -1,10 +1,10 @@
 import type { Locator } from '@playwright/test'
 import type { CounterPage } from './counter-page'
 
-/** The counter while tickets of an order are exchanged at it. */
+/** Page object for the counter during a ticket exchange. */
 export class ExchangePage {
   readonly strip: Locator
-  /** The tickets that come back. */
+  /** The tickets being returned. */
   readonly old: Locator
 
   constructor(readonly counter: CounterPage) {

@@ -12,7 +12,7 @@ export interface EditorPoint {
 export class HallEditorPage {
   readonly map: Locator
   readonly panel: Locator
-  /** Names what is selected. */
+  /** The heading that describes the selection. */
   readonly heading: Locator
   readonly problem: Locator
 
@@ -23,7 +23,7 @@ export class HallEditorPage {
     this.problem = page.getByRole('status', { name: 'Problems with the plan' })
   }
 
-  /** Presses keys that are separated by spaces. */
+  /** Presses each key in a space-separated list. */
   async press(keys: string): Promise<void> {
     for (const key of keys.split(' ')) await this.page.keyboard.press(key)
   }
@@ -46,7 +46,7 @@ export class HallEditorPage {
     return this.map.getByRole('option', { name: `seat ${label},` })
   }
 
-  /** Where a seat of the cursor's row is in the window. */
+  /** The window position of a seat in the cursor's row. */
   async spotOf(label: string): Promise<EditorPoint> {
     const { x = 0, y = 0, width = 0, height = 0 } = (await this.seat(label).boundingBox()) ?? {}
     return { x: x + width / 2, y: y + height / 2 }
@@ -60,7 +60,7 @@ export class HallEditorPage {
     await mouse.up()
   }
 
-  /** Brings `plan` in as a file. */
+  /** Imports `plan` as a file. */
   async import(plan: HallPlan): Promise<void> {
     await this.press('Alt+i')
     const file = { name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csvOf(plan, '.')) }
@@ -71,10 +71,10 @@ export class HallEditorPage {
   }
 }
 
-/** Opens the editor on the empty plan of a new hall, in a window of a till with the demo. */
+/** Opens the editor on a new hall's empty plan, in a window of a demo till. */
 export async function openNewHall(till: TillDriver, name: string): Promise<HallEditorPage> {
   const page = await till.openWindow()
-  // The map then moves at once, so that a seat is where it was just seen.
+  // With reduced motion the map moves instantly, so measured seat positions stay valid.
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await new SignInPage(page).signInAs('manager')
   await page.getByRole('link', { name: 'Manage' }).click()

@@ -7,7 +7,7 @@ export const inDays = (days: number, time: string) => {
   return `${day.toISOString().slice(0, 10)}T${time}`
 }
 
-/** The managers' screen, as a manager works with it. */
+/** Page object for the Manage screen. */
 export class ManagePage {
   readonly changes: Locator
 
@@ -22,7 +22,7 @@ export class ManagePage {
 
   async openEvent(name: string): Promise<void> {
     await this.open('Events')
-    // The row's date leads to the performance, where its name may lead to a production.
+    // The row's date links to the performance, whereas its name may link to a production.
     const rows = this.page
       .getByRole('row')
       .filter({ has: this.page.getByRole('link', { name, exact: true }) })
@@ -36,11 +36,11 @@ export class ManagePage {
     await this.open('Events')
     await this.page.getByRole('button', { name: 'New event' }).click()
     await this.page.getByLabel('Name', { exact: true }).fill(event.name)
-    // The venue may have a hall, which is then chosen already.
+    // If the venue has a hall, it is preselected.
     const hall = this.page.getByRole('combobox', { name: 'Hall', exact: true })
     if (await hall.isVisible()) await hall.selectOption('')
     await this.page.getByLabel('Type', { exact: true }).fill('Club')
-    // A room of its own, so that it overlaps with no other event.
+    // Use a unique room, so that the event overlaps with no other.
     await this.page.getByLabel('Location', { exact: true }).fill(`Room of ${event.name}`)
     await this.page.getByLabel('Starts', { exact: true }).fill(event.start)
     await this.page.getByLabel('Capacity of area 1').fill('120')
@@ -48,7 +48,7 @@ export class ManagePage {
     await this.price('Child').fill(event.child)
   }
 
-  /** The field of a price of the first ticket. */
+  /** The input for one of the first ticket type's prices. */
   price(name: string): Locator {
     return this.page.getByRole('group', { name: 'Ticket 1', exact: true }).getByLabel(name, { exact: true })
   }

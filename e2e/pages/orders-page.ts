@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-/** The orders' screen: the search with its list, and the page of one order. */
+/** Page object for the Orders screen: the search, its results and the order page. */
 export class OrdersPage {
   readonly search: Locator
   readonly list: Locator
@@ -14,7 +14,7 @@ export class OrdersPage {
     this.timeline = page.getByRole('region', { name: 'History' })
   }
 
-  /** Opens the screen from wherever the till is. */
+  /** Opens the screen from any other screen. */
   async open(): Promise<void> {
     await this.page.getByRole('link', { name: 'Orders', exact: true }).first().click()
     await expect(this.search).toBeVisible()
@@ -36,7 +36,7 @@ export class OrdersPage {
     return this.acts.getByRole('button', { name })
   }
 
-  /** The button of the form that is open. */
+  /** The submit button of the open form. */
   get confirm(): Locator {
     return this.acts.getByRole('form').locator('button[type=submit]')
   }

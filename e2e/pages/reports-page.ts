@@ -1,11 +1,11 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { savedFile } from '../drivers/saved-file'
 
-/** The reports, as a manager reads them. */
+/** Page object for the reports. */
 export class ReportsPage {
   constructor(readonly page: Page) {}
 
-  /** Opens the screen. The first time, the till has to build its reporting copy. */
+  /** Opens the screen. On first use, the till has to build its reporting database. */
   async open(): Promise<void> {
     await this.page
       .getByRole('navigation', { name: 'Screens' })
@@ -14,7 +14,7 @@ export class ReportsPage {
     await expect(this.heading('How are we doing?')).toBeVisible({ timeout: 30_000 })
   }
 
-  /** @param way a page, and perhaps one of its views: `Sales → Days` */
+  /** @param way a page, optionally followed by one of its views: `Sales → Days` */
   async openReport(way: string, question: string): Promise<void> {
     for (const [at, name] of way.split(' → ').entries())
       await this.page
@@ -28,7 +28,7 @@ export class ReportsPage {
     return this.page.getByRole('heading', { level: 1, name: question })
   }
 
-  /** The figure of that name on the overview. */
+  /** The named figure on the overview. */
   async figure(name: string): Promise<number> {
     const term = this.page.getByRole('term').filter({ hasText: name })
     const value = await term.locator('xpath=following-sibling::dd[1]').textContent()
@@ -41,7 +41,7 @@ export class ReportsPage {
     return (await savedFile(this.page, () => this.page.getByRole('menuitem', { name: item }).click())).path
   }
 
-  /** The table row that has a link of this name. */
+  /** The table row containing a link with this name. */
   row(name: string): Locator {
     return this.page.getByRole('row').filter({ has: this.page.getByRole('link', { name }) })
   }

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-/** The pages of the settings under Manage. */
+/** Page object for the settings pages under Manage. */
 export class SettingsPage {
   constructor(readonly page: Page) {}
 
@@ -29,7 +29,7 @@ export class SettingsPage {
     await this.save()
   }
 
-  /** Fills in a card terminal on this computer, and saves nothing. @returns the card with its fields */
+  /** Fills in the settings for a card terminal on this computer, without saving. @returns the settings card with its fields */
   async typeCardTerminal({ port, password }: { port: number; password: string }): Promise<Locator> {
     const cards = this.card('Card payments at this till')
     await cards.getByLabel('Card terminal').selectOption('driven')

@@ -10,21 +10,21 @@ export type DemoRole = keyof typeof demoUsername
 export class SignInPage {
   constructor(readonly page: Page) {}
 
-  /** Waits until people can sign in. */
+  /** Waits until the page is ready for sign-in. */
   async ready(): Promise<void> {
     await expect(this.page.getByRole('button', { name: /^Sign in/ }).first()).toBeVisible({
       timeout: 150_000,
     })
   }
 
-  /** Signs a user of the demo in through the form, which stays on the screen that the address names. */
+  /** Signs in a demo user through the form, which keeps the screen given in the URL. */
   async signInAs(role: DemoRole): Promise<void> {
     await this.ready()
     await this.signIn(demoUsername[role], demoPassword[role])
     await expect(this.page.getByRole('navigation', { name: 'Screens' })).toBeVisible({ timeout: 30_000 })
   }
 
-  /** Signs in with the demo's bar hidden, so that the screens are those of a real venue. */
+  /** Signs in with the demo bar hidden, so that the screens look as they do in a real venue. */
   async signIn(username: string, password: string): Promise<void> {
     await this.page.evaluate(() => sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden'))
     await this.page.getByLabel('Username').fill(username)

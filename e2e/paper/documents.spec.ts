@@ -9,7 +9,7 @@ async function shownBy(page: Page, act: () => Promise<unknown>) {
   return { name, pages: bytes.toString('latin1').match(/\/Type \/Page\b/g)?.length }
 }
 
-test('a customer wants the tickets by email: one key opens them as a document', async ({ counter }) => {
+test('one key opens the tickets as a document for a customer who wants them by email', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
   for (const key of ['F1', 'F1', 'Enter']) await page.keyboard.press(key)
@@ -25,7 +25,7 @@ test('a customer wants the tickets by email: one key opens them as a document', 
   expect(receipt).toMatchObject({ name: expect.stringMatching(/^receipt-T\d\d-R\d{6}\.pdf$/), pages: 1 })
 })
 
-test('a group’s tickets come as one document, three on a page, or one by itself, from the order’s page', async ({
+test('the order page opens a group’s tickets as one document, three to a page, or a single ticket on its own', async ({
   counter,
 }) => {
   const { page } = counter

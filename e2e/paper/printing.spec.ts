@@ -22,7 +22,7 @@ async function counterThatPrints(till: TillDriver, printer: FakePrinter): Promis
 
 const printing = ({ page }: CounterPage) => page.getByRole('status', { name: 'Printing' })
 
-test('each cash sale opens the drawer once, and its tickets follow', journey, async ({ startTill }) => {
+test('each cash sale opens the drawer once, then prints its tickets', journey, async ({ startTill }) => {
   await using printer = await startFakePrinter()
   const counter = await counterThatPrints(await startTill({ demo: true, nodes: 1 }), printer)
   const { page } = counter
@@ -46,7 +46,7 @@ test('each cash sale opens the drawer once, and its tickets follow', journey, as
   })
 })
 
-test('a printer that is off, garbled, out of paper or slow says so, holds no sale up, and one key prints what is left', async ({
+test('an offline, garbled, empty or slow printer is reported without blocking sales, and one key prints the remaining tickets', async ({
   startTill,
 }) => {
   await using printer = await startFakePrinter()
@@ -91,7 +91,7 @@ test('a printer that is off, garbled, out of paper or slow says so, holds no sal
 })
 
 test(
-  'a till that loses its power asks what came out, and a reprint is marked and takes the place of the old paper',
+  'after a power cut the till asks which tickets printed, and a reprint is marked and replaces the original',
   inSoak,
   async ({ startTill }) => {
     await using printer = await startFakePrinter()

@@ -9,7 +9,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-/** Fills in the printer's card, and saves it. */
+/** Fills in and saves the printer settings. */
 async function choose(page: Page, choices: Record<string, string>) {
   const settings = new SettingsPage(page)
   const card = settings.card('This till’s printer')
@@ -20,12 +20,12 @@ async function choose(page: Page, choices: Record<string, string>) {
 
 const read = (job: PrintedJob | undefined, parts?: number) => printedPages(job?.bytes ?? Buffer.of(), parts)
 
-/** How many different places a scanner reads off these pages. */
+/** The number of distinct places that a scanner reads from these pages. */
 const placesOn = (pages: PrintedPage[]) =>
   new Set(pages.flatMap(({ codes }) => codes.flatMap(code => scannedTicket(code)?.place.slot ?? []))).size
 
 test(
-  'the system prints tickets on stock, a roll and A4 that scan, and a printer in trouble loses none and doubles none',
+  'a system printer prints scannable tickets on stock, a roll and A4, and printer faults neither lose nor duplicate any',
   onlyIn('desktop', 'only Electron reaches the printers of the system'),
   async ({ startTill }) => {
     test.skip(withoutCups !== undefined, withoutCups)
@@ -38,7 +38,7 @@ test(
     const card = new SettingsPage(office).card('This till’s printer')
     const testTicket = card.getByRole('button', { name: 'Print a test ticket' })
     let jobs = 0
-    /** The next jobs. No other has been printed. */
+    /** Returns the next `count` jobs, and checks that nothing else was printed. */
     const next = async (count: number) => {
       const all = await cups.printed(jobs + count)
       jobs += count
@@ -46,7 +46,7 @@ test(
       return all.slice(-count)
     }
 
-    await test.step('a test ticket on a roll, after a wrong choice that holds nothing up', async () => {
+    await test.step('a test ticket prints on a roll, and an earlier wrong choice blocks nothing', async () => {
       await cups.admin('cupsdisable', 'Laser')
       await choose(office, {
         Connection: 'Other installed printer (ticket stock, A4)',
@@ -78,7 +78,7 @@ test(
       for (const key of [tickets, 'F1', 'Enter']) await page.keyboard.press(key)
       number = await counter.orderNumber(number || undefined)
     }
-    /** Waits for the last sale's papers. @returns the pages of its tickets */
+    /** Waits for the last sale's documents to print. @returns the ticket pages */
     const printed = async (parts?: number) => {
       await expect(line).toContainText(`receipt printed · ${number}`)
       const [tickets, receipt] = await next(2)

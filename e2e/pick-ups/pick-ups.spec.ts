@@ -2,7 +2,7 @@ import { countKeys } from '../drivers/counted-keys'
 import { shownDocument } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
 
-test('a telephone sale is handed out in six keys, a reservation takes one key a step, and a blank is booked once', async ({
+test('a phone sale is handed over in six keys, a reservation takes one key per step, and a manual ticket is recorded once', async ({
   counter,
 }) => {
   const { page, lastSale } = counter

@@ -5,7 +5,7 @@ import { startDesktopTill } from '../drivers/desktop'
 import { temporaryDataDir } from '../drivers/till'
 import { CounterPage } from '../pages/counter-page'
 
-/** `npm run pictures`: takes the pictures of resources/readme in the Electron window, in a new demo. */
+/** `npm run pictures` captures the screenshots in resources/readme, using a fresh demo in the Electron window. */
 const folder = join(import.meta.dirname, '..', '..', 'resources', 'readme')
 /** A quarter to six in the venue, when all of today's performances are still to come. */
 const clockShiftMs = eveningShiftMs - 165 * 60_000

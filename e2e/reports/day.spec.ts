@@ -7,7 +7,7 @@ import { secondLine } from '../drivers/second-line'
 import { expect, test } from '../fixtures'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
-test('a manager finds a difference, approves it, makes the bank bag, and saves the day for the accountant', async ({
+test('a manager finds a discrepancy, approves it, prepares the bank bag, and exports the day for the accountant', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -76,7 +76,7 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   expect(forImport.bytes.toString()).toContain(',Over and short,5.00,,Cash differences: Z 25,')
   await expect(page.getByRole('status').getByText('These days are not all closed')).toBeVisible()
   await page.getByLabel('Layout of the file').selectOption('simple')
-  // Neither the key nor the button saves other days than those that were just typed.
+  // Both the shortcut and the button must export only the dates that were just typed.
   const save = page.getByRole('button', { name: /^Save as CSV/ })
   const presses = { '31 Nov': () => page.keyboard.press('Alt+s'), '31 Sep': () => save.click() }
   for (const [typed, press] of Object.entries(presses)) {

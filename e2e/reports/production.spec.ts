@@ -6,7 +6,7 @@ import { openCounter } from '../pages/counter-page'
 import { ReportsPage } from '../pages/reports-page'
 
 test(
-  'a production is compared with an earlier one, and its line, zones and seats lead to their orders',
+  'a production is compared with an earlier one, and its line, zones and seats link to their orders',
   inSoak,
   async ({ till }) => {
     const { page } = await openCounter(till, 'manager')
@@ -27,7 +27,7 @@ test(
     await reports.openReport('Audience → First visits', 'Who came for the first time?')
     await page.getByRole('link', { name: 'The day' }).click()
     await expect(page.getByText(/^Owed to customers/)).toBeVisible()
-    // What is typed before the productions have arrived stays in the field.
+    // Text typed before the productions have loaded stays in the field.
     const mendLine = await slowLine(page, 700)
     await reports.openReport('Productions', 'How is this production selling?')
     await production.pressSequentially('Weigh')
@@ -59,7 +59,7 @@ test(
     await page.keyboard.press('Enter')
     await expectOrders(/seat=salt-road-3/)
     await expect(plan).toBeVisible()
-    // The plan of a production that is over.
+    // The seating plan of a finished production.
     await choose('Weighmaster')
     await expect(page.getByRole('heading', { name: /Plan of 1 date/ })).toBeVisible()
     await expect(page.getByText('Never sold')).toBeVisible()

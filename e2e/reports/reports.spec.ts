@@ -11,7 +11,7 @@ import { ReportsPage } from '../pages/reports-page'
 import { SettingsPage } from '../pages/settings-page'
 
 test(
-  'a sale at the counter stands in the overview while it is looked at',
+  'a counter sale appears live in the overview',
   mainJourney,
   async ({ till, counter }) => {
     const manager = await openCounter(till, 'manager')
@@ -30,7 +30,7 @@ test(
 )
 
 test(
-  'a row leads on to what it is about, by mouse and by keyboard, and the address says so',
+  'a row opens its details by mouse and by keyboard, and the URL reflects the choice',
   mainJourney,
   async ({ till }) => {
     const { page } = await openCounter(till, 'manager')
@@ -67,7 +67,7 @@ test(
 )
 
 test(
-  'a manager sets a target, looks back by a typed day, and clicks through to the orders',
+  'a manager sets a target, types a past date to look back, and clicks through to the orders',
   inSoak,
   async ({ till }) => {
     const { page } = await openCounter(till, 'manager')
@@ -131,7 +131,7 @@ test('an exported table is sorted as on the screen', async ({ till }) => {
   await page.close()
 })
 
-test('the figures of the previous filter are faint, and cannot be exported under the new one', async ({
+test('figures from the previous filter are dimmed, and cannot be exported under the new filter', async ({
   till,
 }) => {
   const { page } = await openCounter(till, 'manager')
@@ -152,7 +152,7 @@ test('the figures of the previous filter are faint, and cannot be exported under
   await page.close()
 })
 
-test('a seat of the venue says when it was sold, and a screen reader hears it', async ({ till }) => {
+test('a seat on the plan shows when it was sold, and announces this to screen readers', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()
@@ -168,7 +168,7 @@ test('a seat of the venue says when it was sold, and a screen reader hears it', 
   await page.close()
 })
 
-test('reports leave as files, and by themselves when a day is over', async ({ till }) => {
+test('reports are exported as files, both manually and automatically at the end of the day', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()

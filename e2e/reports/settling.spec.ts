@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures'
 import { ReportsPage } from '../pages/reports-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a settlement assumes no terms, asks before it pays more cash than the safe holds, and its own key does not answer', async ({
+test('a settlement has no default terms and warns before paying more cash than the safe holds, and its shortcut does not confirm the warning', async ({
   startTill,
 }) => {
   const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
@@ -40,7 +40,7 @@ test('a settlement assumes no terms, asks before it pays more cash than the safe
   await page.getByLabel('These figures are right').check()
   await expect(page.getByRole('button', { name: 'Close the settlement' })).toBeDisabled()
   await page.getByLabel('In cash at the safe').check()
-  // A cost that is half typed takes the form away for a moment.
+  // The form is hidden while a cost is only partly entered.
   await page.getByLabel('Cost 3: what for').fill('Flowers')
   await expect(page.getByLabel('In cash at the safe')).toBeHidden()
   await page.getByLabel('Cost 3: what for').clear()

@@ -124,7 +124,7 @@ test(
     await expect(basket).toContainText('Maura Cotter already has a reservation for this package')
     await hand.press('Escape')
 
-    // A season ticket that was let go does not come back as single tickets.
+    // A removed season ticket does not come back as single tickets.
     await hand.press('Control+s')
     await expect(page.getByRole('button', { name: /Six/ })).toBeVisible()
     await hand.press('ArrowDown', 'ArrowDown', '1', '2', 'F1')
@@ -148,7 +148,7 @@ test(
   },
 )
 
-test('a manager makes next season’s package and renews, and a cashier takes the money by the name', async ({
+test('a manager creates next season’s package and runs renewals, and a cashier finds a renewal by name and takes payment', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -210,7 +210,8 @@ test('a manager makes next season’s package and renews, and a cashier takes th
   }
   await donationAfter(['Control+d', '7', 'Enter'], '€7.00')
   await donationAfter([...'90', 'Control+d'], '€60.00')
-  // Cash that leaves no change takes the kept change back, and leaves the sum that the guest has named.
+  // A cash amount that leaves no change cancels the donated change, and restores the donation that the customer
+  // specified.
   await donationAfter([...'35', 'Control+d', 'Enter'], '€7.00')
   await donationAfter([...'90', 'Control+d', ...'40', 'Control+d'], '€10.00')
   await scan(page, 'RAFFLE-50')

@@ -17,7 +17,7 @@ async function sitting(counter: CounterPage) {
 }
 
 test(
-  '4 B holds the best four together, and B moves them into the zone that is chosen then',
+  '4 B holds the best four adjacent seats, and B moves them to the newly selected zone',
   journey,
   async ({ counter }) => {
     await counter.openEvent(event)
@@ -28,7 +28,7 @@ test(
     expect(await sitting(counter)).toEqual({ rows: 1, span: 4 })
     const before = await counter.seatsHeld()
 
-    // Too dear: the customer wants the next zone.
+    // Too expensive, so the customer wants the next zone.
     await keys.press('PageDown', 'Alt+b')
     await expect.poll(() => counter.seatsHeld()).not.toEqual(before)
     await expect.poll(() => counter.seatsHeld()).toHaveLength(4)
@@ -41,7 +41,7 @@ test(
   },
 )
 
-test('W is a wheelchair place, and who comes along sits beside it', async ({ counter }) => {
+test('W holds a wheelchair space, and the companion sits beside it', async ({ counter }) => {
   await counter.openEvent(event)
   await counter.page.keyboard.press('PageDown')
   await counter.page.keyboard.press('Alt+w')
@@ -55,7 +55,7 @@ test('W is a wheelchair place, and who comes along sits beside it', async ({ cou
 })
 
 test(
-  'with the pointer: three groups with their reasons, one click holds the one the customer likes',
+  'with the mouse, three options are shown with reasons, and one click holds the one the customer prefers',
   inSoak,
   async ({ counter }) => {
     const { page } = counter

@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures'
 import { byTouch } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
-test('with the mouse alone, from the list of events to the change: two seats, one of them a child’s', async ({
+test('mouse only: from the event list to the change, for two seats including one child', async ({
   counter,
 }) => {
   const { page } = counter
@@ -32,7 +32,7 @@ test('with the mouse alone, from the list of events to the change: two seats, on
 })
 
 test(
-  'with a finger alone: three standing tickets, one too many, paid with a note',
+  'touch only: three standing tickets, one too many, paid with a banknote',
   byTouch(),
   async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })

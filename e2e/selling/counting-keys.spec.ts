@@ -2,7 +2,7 @@ import { pressTwice } from '../drivers/hand-speed'
 import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
 
-/** Presses one key after another as fast as a practised hand, and counts them. */
+/** Presses the keys in turn at a practised typist's speed, and counts them. */
 async function press({ page }: CounterPage, ...keys: string[]): Promise<number> {
   for (const key of keys) await page.keyboard.press(key, { delay: 10 })
   return keys.length
@@ -11,7 +11,7 @@ async function press({ page }: CounterPage, ...keys: string[]): Promise<number> 
 const standing = 'Night Freight'
 const seated = 'The Salt Road'
 
-test('the next event is in front after signing in, and still after a look at the orders', async ({
+test('the next event is open after signing in, and is still open after visiting Orders', async ({
   counter,
 }) => {
   const { page } = counter
@@ -27,8 +27,8 @@ test('the next event is in front after signing in, and still after a look at the
   await expect(title).toHaveText(seated)
 })
 
-test.describe('standing places, by keys alone', () => {
-  test('the next customer’s keys may come right behind Enter', async ({ counter }) => {
+test.describe('standing places, keyboard only', () => {
+  test('keys for the next customer can be pressed straight after Enter', async ({ counter }) => {
     await counter.openEvent(standing)
     await press(counter, 'F1', 'F1', 'Enter')
     const first = await counter.orderNumber()
@@ -40,21 +40,21 @@ test.describe('standing places, by keys alone', () => {
     expect(sold).toBe(2)
   })
 
-  test('a fifty for two adults is five, and its change stays into the next sale', async ({ counter }) => {
+  test('two adults paid with €50 takes five keys, and the change stays visible during the next sale', async ({ counter }) => {
     await counter.openEvent(standing)
     expect(await press(counter, 'F1', 'F1', '5', '0', 'Enter')).toBe(5)
     await expect(counter.lastSale).toContainText('€18.00')
-    // A correction that was opened by a slip gives way to the next customer.
+    // A correction opened by accident closes when the next sale starts.
     await press(counter, 'Alt+c', 'F1')
     await counter.expectTotal('€16.00')
     await expect(counter.lastSale).toContainText('€18.00')
   })
 
-  test('43 of the second price are three keys, and fifty children are no slip of the finger', async ({
+  test('43 tickets at the second price take three keys, and fifty child tickets need confirmation', async ({
     counter,
   }) => {
     await counter.openEvent(standing)
-    // Typed as cash; then the customer takes a child along.
+    // The digits are typed as cash, and then the customer adds a child.
     await press(counter, 'F1', '5', '0', 'F2')
     await expect(counter.notice).toContainText('50 × Child?')
     await counter.expectTotal('€16.00')
@@ -77,7 +77,7 @@ test.describe('standing places, by keys alone', () => {
     await counter.expectTotal('€0.00')
   })
 
-  test('the browser keeps its F1, F3, F5, F6, F7 and F10 to itself', async ({ counter }) => {
+  test('F1, F3, F5, F6, F7 and F10 do not trigger the browser’s own actions', async ({ counter }) => {
     await counter.openEvent(standing)
     await press(counter, 'F1')
     await counter.expectTotal('€16.00')
@@ -99,7 +99,7 @@ test.describe('standing places, by keys alone', () => {
   })
 })
 
-test.describe('numbered seats, by keys alone', () => {
+test.describe('numbered seats, keyboard only', () => {
   const rowOf = (seat: string) => seat.split(',')[0]
   const numberOf = (seat: string) => Number(seat.split(' ').at(-1))
 
@@ -118,7 +118,7 @@ test.describe('numbered seats, by keys alone', () => {
     await counter.orderNumber()
   })
 
-  test('Enter pressed right behind the keys sells what they hold', async ({ counter }) => {
+  test('Enter pressed straight after the price keys sells the seats they hold', async ({ counter }) => {
     await counter.openEvent(seated)
     const zone = counter.page.getByRole('group', { name: 'Price zones' }).locator('[aria-pressed=true]')
     await press(counter, 'PageDown')
@@ -130,7 +130,7 @@ test.describe('numbered seats, by keys alone', () => {
     await expect(zone).toContainText('Zone A')
   })
 
-  test('Shift removes one so that the rest stay together', async ({ counter }) => {
+  test('Shift removes one seat and keeps the rest together', async ({ counter }) => {
     await counter.openEvent(seated)
     await press(counter, '5', 'F1')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(5)
@@ -145,7 +145,7 @@ test.describe('numbered seats, by keys alone', () => {
     await expect(counter.basket).toContainText('The basket is empty')
   })
 
-  test('43F2 seats a large group in pieces, says so, and says why', async ({ counter }) => {
+  test('43F2 splits a large group into blocks, and explains why', async ({ counter }) => {
     await counter.openEvent(seated)
     expect(await press(counter, '4', '3', 'F2')).toBe(3)
     await expect.poll(() => counter.seatsHeld()).toHaveLength(43)
@@ -160,12 +160,12 @@ test.describe('numbered seats, by keys alone', () => {
     await expect(counter.basket).toContainText('The basket is empty')
   })
 
-  test('a seat that was clicked is not moved: the next key takes the one beside it', async ({ counter }) => {
+  test('a clicked seat is not moved, and the next key takes the seat beside it', async ({ counter }) => {
     await counter.openEvent(seated)
     await counter.goToRow('Balcony, row T')
     await expect(counter.seat('2')).toBeAttached()
     const numbers = await counter.freeSeats()
-    // A seat with a free neighbour, and not the very best of the venue.
+    // A seat with an available neighbour, but not the best seat in the auditorium.
     const chosen = numbers.findLast(seat => numbers.includes(seat - 1)) ?? 0
     await counter.clickSeat(String(chosen))
     await expect(counter.basket).toContainText(`Row T, seat ${chosen}`)
@@ -178,7 +178,7 @@ test.describe('numbered seats, by keys alone', () => {
     await expect(counter.basket).toContainText('The basket is empty')
   })
 
-  test('a seat is retyped with two keys and stays the same seat', async ({ counter }) => {
+  test('two keys change a seat’s price type without changing the seat', async ({ counter }) => {
     await counter.openEvent(seated)
     await press(counter, 'F1', 'F1')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)

@@ -16,12 +16,12 @@ async function pressAtOnce({ keyboard }: Page, ...keys: string[]) {
 }
 
 test(
-  'a key that is pressed before the seats are held does what it says once they are, and what is typed behind it stands in its field',
+  'a key pressed before the seats are held takes effect once they are, and text typed after it goes into its field',
   inSoak,
   async ({ counter }) => {
     const { page, basket, tender } = counter
     await counter.openEvent(seated)
-    /** The count for the whole venue; each zone shows its own count too. */
+    /** The count for the whole event. Each zone also shows its own count. */
     const left = () =>
       page
         .getByRole('region', { name: seated })
@@ -31,7 +31,7 @@ test(
     const before = await left()
     await slowLine(page, 400)
 
-    await test.step('a reservation for a name whose letters are all keys of their own', async () => {
+    await test.step('a reservation for a name in which every letter is also a shortcut', async () => {
       await page.keyboard.press('3')
       await page.keyboard.press('F1')
       await page.keyboard.press('Control+Enter')
@@ -59,14 +59,14 @@ test(
       })
     await counter.empty()
 
-    await test.step('Esc lets go of what was still being held', async () => {
+    await test.step('Esc releases seats whose hold is still pending', async () => {
       await page.keyboard.press('F1')
       await page.keyboard.press('Escape')
       await expect(basket).toContainText('The basket is empty')
       await expect.poll(left).toBe(before)
     })
 
-    await test.step('Enter kept down sells once, and takes up nothing that comes after', async () => {
+    await test.step('holding Enter down sells once, and does not affect anything that follows', async () => {
       await page.keyboard.press('F1')
       for (let n = 0; n < 20; n++) await page.keyboard.down('Enter')
       await page.keyboard.up('Enter')
@@ -74,7 +74,7 @@ test(
       await expect.poll(left).toBe(`${parseInt(before ?? '', 10) - 1} left`)
     })
 
-    await test.step('ten keys at once are ten keys', async () => {
+    await test.step('ten rapid key presses all register', async () => {
       const first = await counter.orderNumber()
       await pressAtOnce(
         page,
@@ -98,7 +98,7 @@ test(
   },
 )
 
-test('keys behind Enter in the search are for the event that it opens, and none of them is searched for', async ({
+test('keys pressed after Enter in the search apply to the event it opens, and are not added to the search', async ({
   counter,
 }) => {
   const { page } = counter
@@ -113,15 +113,15 @@ test('keys behind Enter in the search are for the event that it opens, and none 
   await counter.empty()
 })
 
-test('keys behind a wish that is refused do nothing, and the message says so', async ({ counter }) => {
+test('keys pressed after a refused request are ignored, and the message says so', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(seated)
-  // The refusal must come after the last key, also on a busy computer.
+  // The refusal must arrive after the last key, even on a busy computer.
   await slowLine(page, 2_000)
   // More than the zone has left.
   await page.keyboard.type('99')
   for (const key of ['F1', 'Alt+i']) await page.keyboard.press(key)
-  // A longer name at this speed would be taken for a scan.
+  // A longer name at this speed would be mistaken for a scan.
   await page.keyboard.type('zimm')
   await expect(counter.notice).toContainText('Any keys you pressed in the meantime were ignored')
   await expect(counter.tender.getByLabel('Name or company')).toBeHidden()
@@ -129,7 +129,7 @@ test('keys behind a wish that is refused do nothing, and the message says so', a
 })
 
 test(
-  'keys behind a scan or a search are for the order that it opens, and never sell the basket that waits',
+  'keys pressed after a scan or search apply to the order it opens, and never sell the waiting basket',
   inSoak,
   async ({ counter }) => {
     const { page, lastSale } = counter
@@ -161,7 +161,7 @@ test(
   },
 )
 
-test('a click behind an Enter that waits is for the next customer', async ({ counter }) => {
+test('a click after a queued Enter applies to the next customer', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(seated)
   await slowLine(page, 600)
@@ -172,7 +172,7 @@ test('a click behind an Enter that waits is for the next customer', async ({ cou
   await counter.empty()
 })
 
-test('digits behind the Enter of a form count the next customer’s tickets', async ({ counter }) => {
+test('digits typed after submitting a form set the next customer’s ticket quantity', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
   await slowLine(page, 400)

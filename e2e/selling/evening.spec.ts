@@ -6,7 +6,7 @@ import { openCounter } from '../pages/counter-page'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
 
-test('the tasks of a cashier’s evening take no more keys and clicks than they may', async ({ startTill }) => {
+test('the tasks of a cashier’s evening stay within their key and click budgets', async ({ startTill }) => {
   const till = await startTill({ demo: true, nodes: 1, now: '2026-03-12T09:00:00.000Z' })
   await setPin(till, '4711')
   const cluster = await giveGiftCard(till, 'AFXE-H3WH-ETFK')
@@ -18,7 +18,10 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   const { press, click } = hand
   const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
 
-  /** `most` is what release 0.1.0 needed, or less. The count is printed: docs/internals/measurements.md quotes it. */
+  /**
+   * `most` is at or below the count that release 0.1.0 needed. The count is printed because
+   * docs/internals/measurements.md quotes it.
+   */
   const task = (name: string, most: number, work: () => Promise<void>) =>
     test.step(name, async () => {
       const before = hand.pressed

@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures'
 
-test('events are found by the beginning of a word, by type and by place', async ({ counter }) => {
+test('events are found by word prefix, type and location', async ({ counter }) => {
   const rows = counter.page.getByRole('listbox', { name: 'Events' }).getByRole('option')
   await counter.search('schub')
   await expect(rows).toHaveCount(1)
@@ -14,7 +14,7 @@ test('events are found by the beginning of a word, by type and by place', async 
   await expect(counter.page.getByText(/No event matches/)).toBeVisible()
 })
 
-test('the keyboard searches, chooses and opens', async ({ counter }) => {
+test('events can be searched, selected and opened by keyboard', async ({ counter }) => {
   await counter.page.keyboard.press('/')
   await counter.page.keyboard.type('shandon')
   await expect(counter.eventRow('Night Freight')).toBeHidden()
@@ -23,7 +23,7 @@ test('the keyboard searches, chooses and opens', async ({ counter }) => {
   await expect(counter.page.getByRole('heading', { level: 1, name: 'Schubert After Dark' })).toBeVisible()
 })
 
-test('a long list follows the cursor, and fills wherever it is scrolled to', async ({ counter }) => {
+test('a long list follows the cursor, and renders rows at any scroll position', async ({ counter }) => {
   const list = counter.page.getByRole('listbox', { name: 'Events' })
   const rows = list.getByRole('option')
   await expect(rows.first()).toBeVisible()

@@ -15,7 +15,10 @@ interface KeyboardCounter {
 const held = ({ counter }: KeyboardCounter, count: number) => expect.poll(() => counter.seatsHeld()).toHaveLength(count)
 const form = ({ counter }: KeyboardCounter, label: string) => expect(counter.page.getByLabel(label)).toBeVisible()
 
-/** Tested elsewhere: they need a printer that is off (printing.spec), an edited event (odd-keys.spec), articles (goods.spec), a full house (waiting.spec) or a manager (house-seats.spec). */
+/**
+ * Tested elsewhere, because they need an offline printer (printing.spec), an edited event (odd-keys.spec), merchandise
+ * (goods.spec), a full house (waiting.spec) or a manager (house-seats.spec).
+ */
 const elsewhere = [
   'printAgain',
   'morePrices',
@@ -28,7 +31,7 @@ const elsewhere = [
   'waiting',
 ] as const
 
-/** A check for each command of the key table. Each starts with two seats in the basket unless it needs others. */
+/** One check for each command in the key table. Each starts with two seats in the basket unless it needs different ones. */
 const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: KeyboardCounter) => Promise<void>> = {
   async price({ counter, press }) {
     await counter.openEvent(standing)
@@ -124,7 +127,7 @@ const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: K
     await desk.press('Escape')
   },
   async other({ counter, press }) {
-    // The first zone has no wheelchair place: the second offer is the zone after the next.
+    // The first zone has no wheelchair space, so the second suggestion is two zones further on.
     await press('Escape', 'PageUp', 'Alt+w')
     const offers = counter.page.getByRole('alert', { name: 'Notice' }).getByRole('button', { name: / left/ })
     const [name = ''] = (await offers.nth(1).textContent())?.split(' · ') ?? []
@@ -132,7 +135,7 @@ const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: K
     await expect(counter.basket.getByText(`Wheelchair space · `)).toContainText(name)
     await press('Escape')
     await press('F1', 'F1')
-    // The key also answers the question whether digits are a count or cash.
+    // The key also answers the prompt asking whether the digits are a quantity or cash.
     await press('2', '0', 'F2')
     await expect(counter.notice).toContainText('20 × Child?')
     await press('Alt+j')
@@ -259,7 +262,7 @@ const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: K
   },
 }
 
-test('every key of the sheet does what the sheet says, in one window, one after the other', async ({
+test('every key on the shortcut sheet works as described, one after another in one window', async ({
   counter,
 }) => {
   test.slow()

@@ -7,7 +7,7 @@ import { ReportsPage } from '../pages/reports-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'a festival is made smaller, moved, sold on its second day, and settled with its promoter',
+  'a festival is scaled down, moved, sold on its second day, and settled with its promoter',
   inSoak,
   async ({ till, counter }) => {
     const name = 'Céilí Days'

@@ -7,7 +7,7 @@ import { SignInPage } from '../pages/sign-in-page'
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Search' })
 const sheet = (page: Page) => page.getByRole('region', { name: 'Keyboard shortcuts' })
 
-test('? lists the keys beside a sale that goes on, and ? or Escape puts the list away', async ({
+test('? shows the shortcuts without interrupting the sale, and ? or Escape closes the list', async ({
   counter,
 }) => {
   const { page } = counter
@@ -16,7 +16,7 @@ test('? lists the keys beside a sale that goes on, and ? or Escape puts the list
   await page.keyboard.press('?')
   await expect(sheet(page)).toContainText('Remove a ticket')
   await expectAccessible(page)
-  // The sheet covers only the venue.
+  // The sheet covers only the seating area.
   await page.keyboard.press('F1')
   await counter.expectTotal('€32.00')
   await page.keyboard.press('Escape')
@@ -29,7 +29,7 @@ test('? lists the keys beside a sale that goes on, and ? or Escape puts the list
   await counter.expectTotal('€0.00')
 })
 
-test('Ctrl+K finds an event and opens it, and its keys are its own while it is open', async ({ counter }) => {
+test('Ctrl+K finds and opens an event, and captures the keyboard while open', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
   await page.keyboard.press('F1')
@@ -50,7 +50,7 @@ test('Ctrl+K finds an event and opens it, and its keys are its own while it is o
   await page.keyboard.press('Escape')
 })
 
-test('Ctrl+K does an action, says what matches nothing, and Escape gives the focus back', async ({
+test('Ctrl+K runs an action and reports when nothing matches, and Escape restores the focus', async ({
   counter,
 }) => {
   const { page } = counter
@@ -69,7 +69,7 @@ test('Ctrl+K does an action, says what matches nothing, and Escape gives the foc
   await expect(sheet(page)).toBeVisible()
 })
 
-test('a surname finds the reservation before any event; the counter then tells of it what is true, and nothing to the next cashier', async ({
+test('a surname finds the reservation ahead of any event, and the counter then shows its true status but hides it from the next cashier', async ({
   counter,
 }) => {
   const { page, lastSale } = counter
@@ -101,13 +101,13 @@ test('a surname finds the reservation before any event; the counter then tells o
   await expect(lastSale).toBeHidden()
 })
 
-/** Types as a person does, once the field is there. */
+/** Types at human speed once the field has appeared. */
 async function type(page: Page, text: string): Promise<void> {
   await expect(palette(page).getByRole('combobox')).toBeFocused()
   await page.keyboard.type(text)
 }
 
-test('the palette opens the pages of Manage and Admin', async ({ till }) => {
+test('the palette opens the Manage and Admin pages', async ({ till }) => {
   const { page } = await openCounter(till, 'admin')
   await page.keyboard.press('Control+k')
   await page.keyboard.type('users', { delay: 60 })

@@ -23,7 +23,7 @@ test('the last sale is undone with one key and one confirmation, never twice', a
   await expect(counter.lastSale).toBeHidden()
 })
 
-test('a sum goes where the cashier meant it: after two cash parts, a refused undo, and a refused key', async ({
+test('a typed amount goes where the cashier intended after two cash parts, a refused undo and a refused key', async ({
   counter,
 }) => {
   const { page, lastSale, tender } = counter

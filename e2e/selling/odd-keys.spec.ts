@@ -10,7 +10,7 @@ const atTerminal = (counter: CounterPage, sum: string) =>
   counter.page.getByRole('status', { name: `Key ${sum} into the card terminal` })
 
 test(
-  'Enter in a field or a list beside the card terminal does not say that the card was charged',
+  'Enter in a field or list during a card payment does not confirm the charge',
   inSoak,
   async ({ counter }) => {
     await counter.openEvent(event)
@@ -24,7 +24,7 @@ test(
     await expect(page.getByRole('heading', { level: 1, name: 'The Salt Road' })).toBeVisible()
     await expect(atTerminal(counter, '€16.00')).toBeVisible()
 
-    // Types before the palette has opened: the N must not answer the card question.
+    // Type before the palette has opened. The N must not answer the card prompt.
     await page.keyboard.press('Control+k')
     await page.keyboard.type('night fr')
     await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('night fr')
@@ -41,7 +41,7 @@ test(
   },
 )
 
-test('Enter beside an open form is the form’s, and sells nothing for cash', inSoak, async ({ counter }) => {
+test('Enter goes to an open form, and does not make a cash sale', inSoak, async ({ counter }) => {
   await counter.openEvent(event)
   const { page, tender } = counter
   const leaveTheField = () => page.evaluate(() => (document.activeElement as HTMLElement).blur())
@@ -71,7 +71,7 @@ test('Enter beside an open form is the form’s, and sells nothing for cash', in
   await expect(counter.basket).toContainText('The basket is empty')
 })
 
-test('one form at a time: a discount closes the split beside it', inSoak, async ({ counter }) => {
+test('only one form is open at a time, so a discount closes the split payment form', inSoak, async ({ counter }) => {
   await counter.openEvent(event)
   const { page, tender } = counter
   await page.keyboard.press('F1')
@@ -90,7 +90,7 @@ test('one form at a time: a discount closes the split beside it', inSoak, async 
   await expect(counter.basket).toContainText('The basket is empty')
 })
 
-test('whoever goes on selling after Ctrl+Z takes nothing back', inSoak, async ({ counter }) => {
+test('continuing to sell after Ctrl+Z undoes nothing', inSoak, async ({ counter }) => {
   await counter.openEvent(event)
   const { page } = counter
   await page.keyboard.press('F1')
@@ -106,7 +106,7 @@ test('whoever goes on selling after Ctrl+Z takes nothing back', inSoak, async ({
   await expect(counter.basket).not.toContainText('was undone')
 })
 
-test('a key that is kept down is one key, and Enter twice is one sale', inSoak, async ({ counter }) => {
+test('a key held down counts as one press, and a double Enter makes one sale', inSoak, async ({ counter }) => {
   await counter.openEvent(event)
   const { page } = counter
   const before = await counter.placesLeft()
@@ -121,7 +121,7 @@ test('a key that is kept down is one key, and Enter twice is one sale', inSoak, 
 })
 
 test(
-  'whoever comes back from another screen by a click sells with the next Enter',
+  'after clicking back from another screen, the next Enter completes the sale',
   inSoak,
   async ({ counter }) => {
     await counter.openEvent(event)
@@ -133,7 +133,7 @@ test(
     await page.keyboard.press('Enter')
     const first = await counter.orderNumber()
 
-    // A menu gives the focus back to its button.
+    // A menu returns the focus to its button.
     await page.getByRole('button', { name: 'Nora Keane' }).click()
     await expect(page.getByRole('menu')).toBeVisible()
     await page.keyboard.press('Escape')
@@ -146,7 +146,7 @@ test(
 )
 
 test(
-  'Esc in the form of a new customer goes back one step, and keeps the basket',
+  'Esc in the new customer form goes back one step and keeps the basket',
   inSoak,
   async ({ counter }) => {
     await counter.openEvent(event)
@@ -165,7 +165,7 @@ test(
 )
 
 test(
-  'a picked ticket whose price is edited says so before it is sold, and is sold at what the customer agrees to',
+  'a price change on a ticket in the basket is flagged before the sale, and the ticket sells at the price the customer accepts',
   inSoak,
   async ({ counter, till }) => {
     await counter.openEvent(event)
@@ -192,7 +192,7 @@ test(
 )
 
 test(
-  'what is typed at once behind a key that opens a field stands in the field',
+  'text typed straight after a key that opens a field goes into that field',
   inSoak,
   async ({ counter }) => {
     await counter.openEvent(event)
@@ -207,7 +207,7 @@ test(
 )
 
 test(
-  'above eight price types each key keeps its price in every zone, and the others are in a list with keys of its own',
+  'with more than eight price types, each key keeps its price in every zone, and the rest are in a list with its own keys',
   inSoak,
   async ({ counter, till }) => {
     await counter.openEvent('The Salt Road')
@@ -244,7 +244,7 @@ test(
 )
 
 test(
-  'for a performance that has begun the counter says so before the first ticket, and N opens what is on next',
+  'the counter warns before the first ticket for a performance that has started, and N opens the next performance',
   inSoak,
   async ({ counter, till }) => {
     await counter.openEvent('The Salt Road')
@@ -270,7 +270,7 @@ test(
   },
 )
 
-test('the counter keeps its performance while a manager looks at another', async ({ till }) => {
+test('the counter stays on its performance while a manager views another', async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { page } = counter
   await counter.openEvent('The Salt Road')

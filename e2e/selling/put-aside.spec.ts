@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 
-test('a basket put aside at one window is found by its name and recalled at another till, with its voucher', async ({
+test('a basket parked in one window is found by name and recalled at another till, with its voucher', async ({
   counter,
   till,
   startTill,

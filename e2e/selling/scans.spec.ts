@@ -6,7 +6,7 @@ import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
 test(
-  'a scan from any screen opens its order: while a sale goes on, while somebody types, while a manager works',
+  'a scan opens its order from any screen, including during a sale, while typing and on manager pages',
   journey,
   async ({ till }) => {
     const counter = await openCounter(till, 'admin')
@@ -27,7 +27,7 @@ test(
       await counter.empty()
     })
 
-    await test.step('from the search of events, which keeps what was typed', async () => {
+    await test.step('from the event search, which keeps its text', async () => {
       const search = page.getByRole('combobox', { name: 'Search events' })
       await search.focus()
       await page.keyboard.type('night')
@@ -35,7 +35,7 @@ test(
       await expect(opened).toBeVisible()
     })
 
-    await test.step('from the orders’ own search, and from another order', async () => {
+    await test.step('from the order search, and from another order', async () => {
       const orders = new OrdersPage(page)
       await goTo('Orders')
       await expect(orders.search).toBeFocused()
@@ -54,7 +54,7 @@ test(
       await expect(page.getByRole('dialog')).toBeHidden()
     })
 
-    await test.step('from a form of the managers', async () => {
+    await test.step('from a form under Manage', async () => {
       await goTo('Manage')
       await page.getByRole('link', { name: 'Vouchers', exact: true }).click()
       await page.getByLabel('Name', { exact: true }).fill('Half a name')
@@ -62,12 +62,12 @@ test(
       await expect(opened).toBeVisible()
     })
 
-    await test.step('a gift card goes into the fields that ask for one, as it is printed', async () => {
+    await test.step('a scanned gift card code goes into gift card fields exactly as printed', async () => {
       const german = { computer: 'german', end: '\t' } as const
       await goTo('Manage')
       await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
       await expect(page.getByLabel('Code', { exact: true })).toBeVisible()
-      // The test ticket teaches the page how this scanner is set.
+      // The page detects the scanner's configuration from the test ticket.
       await scan(page, testTicketCode, { ...german, lateMs: 500 })
       await expect(page.getByRole('alert')).toContainText('The scanner works')
       await expect(page.getByRole('dialog')).toBeHidden()
@@ -98,7 +98,7 @@ test(
       await counter.empty()
     })
 
-    await test.step('from the admins’ pages', async () => {
+    await test.step('from the admin pages', async () => {
       await goTo('Admin')
       await expect(page.getByRole('button', { name: 'Create user' })).toBeVisible()
       await scan(page, number)
@@ -109,12 +109,12 @@ test(
   },
 )
 
-test('a scan that opens nothing types nothing and sells nothing, in a sale and in a field', async ({
+test('an unrecognised scan types nothing and sells nothing, whether in a sale or in a field', async ({
   counter,
 }) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
-  // A scan adds no digits to a typed count or to typed cash.
+  // A scan adds no digits to a typed quantity or cash amount.
   await page.keyboard.press('2')
   await scan(page, '9781234567873')
   await expect(page.getByRole('alert')).toContainText(

@@ -8,7 +8,7 @@ interface Finger {
   y: number
 }
 
-/** Two fingers on a page, moved as a hand does: down, some steps, up. */
+/** Simulates a two-finger gesture: touch down, move in several steps, then lift. */
 async function twoFingers(session: CDPSession, from: [Finger, Finger], to: [Finger, Finger]) {
   const at = (part: number) =>
     [0, 1].map(id => {
@@ -30,8 +30,8 @@ async function oneFinger(session: CDPSession, { x, y }: Finger, down: () => Prom
 const widthOf = async (counter: CounterPage, seat: string) =>
   (await counter.seat(seat).boundingBox())?.width ?? 0
 
-test.describe('with fingers alone, on the seat map', byTouch(), () => {
-  test('two fingers apart zoom, two fingers together move, and neither chooses a seat', async ({ till }) => {
+test.describe('touch only, on the seating plan', byTouch(), () => {
+  test('pinching zooms and a two-finger drag pans, and neither selects a seat', async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
     const { page } = counter
     const session = await page.context().newCDPSession(page)
@@ -64,7 +64,7 @@ test.describe('with fingers alone, on the seat map', byTouch(), () => {
     await page.close()
   })
 
-  test('a tap on a small seat brings it nearer, until it is as large as a finger; the next tap chooses it', async ({
+  test('tapping a small seat zooms in until it is finger-sized, and the next tap selects it', async ({
     till,
   }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
@@ -89,7 +89,7 @@ test.describe('with fingers alone, on the seat map', byTouch(), () => {
     await page.close()
   })
 
-  test('a finger that rests on a seat is told what a pointer is told, and chooses nothing', async ({
+  test('a long press on a seat shows the same details as hovering, and selects nothing', async ({
     till,
   }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
@@ -110,7 +110,7 @@ test.describe('with fingers alone, on the seat map', byTouch(), () => {
     await page.close()
   })
 
-  test('whatever a finger taps around the map is 44 pixels high', async ({ till }) => {
+  test('every touch target around the map is 44 pixels high', async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
     const { page } = counter
     await counter.openEvent('The Salt Road')

@@ -12,7 +12,7 @@ async function openRow(counter: CounterPage): Promise<void> {
   await expect(counter.seat('2')).toBeAttached()
 }
 
-/** Draws a rectangle with Shift round two seats of a row and what is between them. */
+/** Shift-drags a rectangle around two seats in a row and the seats between them. */
 async function frame(counter: CounterPage, from: string, to: string): Promise<void> {
   const { mouse, keyboard } = counter.page
   const [a, b] = [await counter.middleOf(from), await counter.middleOf(to)]
@@ -28,7 +28,7 @@ async function letGo(counter: CounterPage): Promise<void> {
 }
 
 test(
-  'a rectangle holds what it shows, in one step, and says which were not free',
+  'a rectangle holds its seats in one step, and reports any that were unavailable',
   inSoak,
   async ({ counter, till }) => {
     const second = await openCounter(till, 'manager')
@@ -51,7 +51,7 @@ test(
   },
 )
 
-test('a rectangle that is given up with Esc holds nothing and empties nothing', async ({ counter }) => {
+test('cancelling a rectangle with Esc holds nothing and does not empty the basket', async ({ counter }) => {
   await openRow(counter)
   await counter.clickSeat('7')
   await expect(counter.basket).toContainText('Row S, seat 7')
@@ -63,7 +63,7 @@ test('a rectangle that is given up with Esc holds nothing and empties nothing', 
   await counter.empty()
 })
 
-test('Shift and a click take all seats from the last one to here', async ({ counter }) => {
+test('Shift+click selects all seats between the last one and the clicked one', async ({ counter }) => {
   await openRow(counter)
   await counter.clickSeat('2')
   await expect(counter.basket).toContainText('Row S, seat 2')
@@ -75,7 +75,7 @@ test('Shift and a click take all seats from the last one to here', async ({ coun
   await counter.empty()
 })
 
-test('wheel, drag and buttons move the map; a seat is clicked where it is drawn, and others’ holds appear there', async ({
+test('the wheel, dragging and buttons move the map, and clicks and other tills’ holds still land on the right seats', async ({
   counter,
   till,
 }) => {
@@ -109,7 +109,7 @@ test('wheel, drag and buttons move the map; a seat is clicked where it is drawn,
   await second.page.close()
 })
 
-test('by keyboard alone: walk, zoom, take one, take all up to another', async ({ counter }) => {
+test('keyboard only: navigate, zoom, select a seat and select a range', async ({ counter }) => {
   await openRow(counter)
   const map = counter.page.getByRole('listbox', { name: /Balcony/ })
   await map.focus()
@@ -130,7 +130,7 @@ test('by keyboard alone: walk, zoom, take one, take all up to another', async ({
   await counter.empty()
 })
 
-test('a pointer on a blocked seat says why it is blocked, as a screen reader does', async ({ counter }) => {
+test('hovering over a blocked seat shows the reason, which is also available to screen readers', async ({ counter }) => {
   await counter.openEvent(event)
   await counter.goToRow('Stalls centre, row F')
   const seat = counter.seat('9')
@@ -144,7 +144,7 @@ test('a pointer on a blocked seat says why it is blocked, as a screen reader doe
   await expect(tip).toBeHidden()
 })
 
-test('the legend brings seats out, and the map passes axe so', async ({ counter }) => {
+test('the legend highlights seats, and the highlighted map passes axe', async ({ counter }) => {
   await openRow(counter)
   const { page } = counter
   const blocked = page.getByRole('button', { name: /^Held/ })

@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures'
 /** Not tonight's concert, whose sale ends at eight. */
 const concert = 'Ferry'
 
-test('a zone without a wheelchair place says which have some, and one key takes it there', async ({
+test('a zone with no wheelchair space lists the zones that have one, and one key takes a space there', async ({
   counter,
 }) => {
   const { page, basket } = counter
@@ -28,7 +28,7 @@ test('a zone without a wheelchair place says which have some, and one key takes 
   await counter.empty()
 })
 
-test('a school is told that it is parted, and one key seats it row behind row, its teachers among the children', async ({
+test('a school group that would be split is flagged, and one key seats it in consecutive rows with the teachers among the children', async ({
   counter,
 }) => {
   const { page, basket } = counter
@@ -51,7 +51,7 @@ test('a school is told that it is parted, and one key seats it row behind row, i
   await counter.empty()
 })
 
-test('Alt+B goes on to other seats in the zone, and Shift+← back', async ({ counter }) => {
+test('Alt+B moves on to other seats in the zone, and Shift+← goes back', async ({ counter }) => {
   await counter.search(concert)
   await counter.openEvent(concert)
   const { page } = counter

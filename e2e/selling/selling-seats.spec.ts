@@ -6,7 +6,7 @@ const event = 'The Salt Road'
 const row = 'Balcony, row T'
 
 test(
-  'a click holds a seat, another till sees by whom, and after Pay it is sold everywhere',
+  'a click holds a seat, another till sees who holds it, and after Pay it shows as sold everywhere',
   mainJourney,
   async ({ counter, till, startTill }) => {
     const southTill = await startTill({ endpoints: till.endpoints })
@@ -32,7 +32,7 @@ test(
   },
 )
 
-test('a seat clicked again, or Esc, is free for everybody at once', async ({ counter, till }) => {
+test('clicking a seat again or pressing Esc immediately makes it available to everyone', async ({ counter, till }) => {
   const second = await openCounter(till, 'manager')
   for (const window of [counter, second]) {
     await window.openEvent(event)

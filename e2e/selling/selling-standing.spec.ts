@@ -5,7 +5,7 @@ import { openCounter } from '../pages/counter-page'
 const event = 'Night Freight'
 
 test(
-  'row 9: three keys sell two adults for exact cash, and every window sees what is left',
+  'row 9: three keys sell two adult tickets for exact cash, and every window shows the remaining places',
   inBothHosts(mainJourney),
   async ({ counter, till }) => {
     const second = await openCounter(till, 'manager')
@@ -25,7 +25,7 @@ test(
   },
 )
 
-test('Shift removes one, Esc clears and Enter takes it back, and on an empty basket Enter does nothing', async ({
+test('Shift removes one ticket, Esc clears the basket, Enter restores it, and Enter does nothing on an empty basket', async ({
   counter,
 }) => {
   await counter.openEvent(event)
@@ -45,7 +45,7 @@ test('Shift removes one, Esc clears and Enter takes it back, and on an empty bas
   await expect(counter.pay).toBeDisabled()
 })
 
-test('five clicks on Pay at once are one sale', async ({ counter }) => {
+test('five rapid clicks on Pay make one sale', async ({ counter }) => {
   await counter.openEvent(event)
   const before = await counter.placesLeft()
   await counter.page.keyboard.press('F1')

@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures'
 import { OrdersPage } from '../pages/orders-page'
 
-test('row 36: a concert and two standing tickets of another night are one basket, one sale and one order', async ({
+test('row 36: a concert and two standing tickets for another night make one basket, one sale and one order', async ({
   counter,
 }) => {
   const { page } = counter

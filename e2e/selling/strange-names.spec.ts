@@ -9,7 +9,7 @@ import { OrdersPage } from '../pages/orders-page'
 const nightOfStars = 'ليلة النجوم ✨🎭'
 const longest = `${nightOfStars} ${'Ängström-über-Straße '.repeat(10)}`.slice(0, 160)
 
-/** How many pixels of the page are beyond the window's right edge. */
+/** How far the page overflows the window's right edge, in pixels. */
 const overRight = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
@@ -20,7 +20,7 @@ async function expectNothingOver({ page, tender }: CounterPage): Promise<void> {
   expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(page.viewportSize()?.height ?? 0)
 }
 
-test('an event and a buyer with right-to-left letters, emoji and the longest of names are sold and found', async ({
+test('tickets are sold and found for an event and buyer with right-to-left text, emoji and maximum-length names', async ({
   counter,
   till,
 }) => {
@@ -58,13 +58,13 @@ test('an event and a buyer with right-to-left letters, emoji and the longest of 
   keys.close()
 })
 
-test('ten thousand characters in any field are refused in words or cut off, and nothing breaks', async ({
+test('ten thousand characters in any field are rejected with a message or truncated, and nothing breaks', async ({
   counter,
 }) => {
   const { page } = counter
   const much = 'x'.repeat(10_000)
   await counter.openEvent('Night Freight')
-  await test.step('the search of events', async () => {
+  await test.step('the event search', async () => {
     await counter.search(much)
     await expect(page.getByText(/No event matches/)).toBeVisible()
     await expectNothingOver(counter)
@@ -81,7 +81,7 @@ test('ten thousand characters in any field are refused in words or cut off, and 
     await page.keyboard.press('Escape')
   })
 
-  await test.step('a basket put aside', async () => {
+  await test.step('a parked basket', async () => {
     await page.keyboard.press('Control+ArrowDown')
     await page.getByLabel('Customer name').fill(much)
     await page.keyboard.press('Enter')
@@ -104,14 +104,14 @@ test('ten thousand characters in any field are refused in words or cut off, and 
     await page.keyboard.press('Escape')
   })
 
-  await test.step('a count of tickets', async () => {
+  await test.step('a ticket quantity', async () => {
     await page.evaluate('document.activeElement?.blur()')
     for (const key of ['9', '9', '9', 'F1']) await page.keyboard.press(key)
     await expect(counter.notice).toContainText('A sale can include up to 100 tickets.')
     await counter.expectTotal('€16.00')
   })
 
-  await test.step('the search of orders', async () => {
+  await test.step('the order search', async () => {
     const orders = new OrdersPage(page)
     await orders.open()
     await orders.find(much)

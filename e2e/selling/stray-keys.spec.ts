@@ -14,10 +14,11 @@ async function press({ keyboard }: Page, ...keys: string[]) {
 }
 
 test(
-  'a surname and Enter find a guest, and never sell, void or move a drawer',
+  'a surname and Enter find a customer, and never sell, void or move a drawer',
   journey,
   async ({ startTill }) => {
-    // A venue of its own: other tests' sales would decide the best seat, and some rows' names exist in two sections.
+    // Uses its own venue, because other tests' sales would change the best seat, and some row names exist in two
+    // sections.
     const till = await startTill({ demo: true, nodes: 1 })
     const counter = await openCounter(till, 'manager')
     const { page } = counter
@@ -56,7 +57,7 @@ test(
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     expect(await books.areUnchanged()).toBe(true)
 
-    await test.step('a seat is typed, and a key that cannot act says why', async () => {
+    await test.step('a seat can be typed, and an unavailable shortcut explains why', async () => {
       const [seat = ''] = await counter.seatsHeld()
       await counter.empty()
       await press(page, 'Escape', 'Alt+v')
@@ -77,7 +78,7 @@ test(
   },
 )
 
-test('digits that letters follow at once belong to the search, and are no cash', async ({ counter }) => {
+test('digits followed immediately by letters go to the search, and are not treated as cash', async ({ counter }) => {
   const { page, tender } = counter
   const search = page.getByRole('dialog', { name: 'Search' })
   await counter.openEvent('The Salt Road')
@@ -96,7 +97,7 @@ test('digits that letters follow at once belong to the search, and are no cash',
   await counter.empty()
 })
 
-test('the parts of a split outlast a voucher and a reload, and go back the way they came', async ({
+test('the parts of a split payment survive a voucher and a reload, and are returned by their original methods', async ({
   till,
 }) => {
   ;(await giveGiftCard(till)).close()
@@ -114,7 +115,7 @@ test('the parts of a split outlast a voucher and a reload, and go back the way t
   await page.reload()
   await expect(tender).toContainText('Still to pay€32.60')
 
-  // Digits after the last part are the note that was handed over, and end with their sale.
+  // Digits typed after the last part are the banknote handed over, and are cleared when the sale ends.
   await press(page, 'Enter', '5', '0', 'Enter')
   await expect(counter.lastSale).toContainText('€17.40')
   await press(page, 'F1', 'F1')
@@ -132,7 +133,7 @@ test('the parts of a split outlast a voucher and a reload, and go back the way t
 })
 
 test(
-  'a customer comes first, F9 pays her reservation by card, and odd sums get a question',
+  'the customer is chosen before the tickets, F9 pays her reservation by card, and unusual amounts prompt for confirmation',
   inSoak,
   async ({ startTill }) => {
     const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
@@ -175,7 +176,7 @@ test(
   },
 )
 
-test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ startTill }) => {
+test('an extra Enter, or an Enter in a dialog, takes no money', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
   const { page, tender, lastSale } = counter
   await counter.openEvent(standing)
@@ -196,10 +197,10 @@ test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ 
   await expect(tender).toContainText('Card terminal')
   await pressTwice(page, 'Enter')
   await expect(tender).toContainText('Key €9.40 into the card terminal')
-  // Nor does the Enter of the next guest's keys confirm this card.
+  // An Enter typed for the next customer does not confirm this card either.
   await press(page, 'F1', '5', '0', 'Enter', 'Alt+n')
   await expect(tender).toContainText('The card was not charged')
-  // Nor do they pay it in cash, and neither does the Enter behind a key that cannot act here.
+  // Those keys do not pay in cash either, and nor does an Enter after a shortcut that is unavailable here.
   for (const keys of [['2', 'F1', '5', '0'], ['Control+Enter']]) {
     await press(page, ...keys)
     await expect(tender).toContainText('Finish this payment first.')
@@ -210,19 +211,20 @@ test('one Enter too many, or one at a dialog, takes no money', inSoak, async ({ 
 })
 
 test(
-  'the second click of a double click presses no button that the first has brought',
+  'the second click of a double click does not press a button that the first click revealed',
   inSoak,
   async ({ startTill }) => {
     const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
     const { page, tender, lastSale } = counter
     await counter.openEvent(standing)
-    // The same button still counts twice.
+    // Double-clicking the same button still counts as two presses.
     await page
       .getByRole('button', { name: /^Adult/ })
       .last()
       .dblclick({ delay: 50 })
     await counter.expectTotal('€32.00')
-    // In a split it would put the rest on cash. Digits reach the amount, wherever the click has left the focus.
+    // In a split payment, the second click would pay the remainder in cash. Digits go to the amount field wherever the
+    // click left the focus.
     await press(page, 'F10')
     await expect(tender.getByRole('textbox')).toBeFocused()
     await press(page, '5')
@@ -240,7 +242,7 @@ test(
   },
 )
 
-test('digits and questions are not lost to a form that is open', inSoak, async ({ startTill }) => {
+test('an open form does not swallow digits or prompts', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
   const { page, tender, notice } = counter
   await counter.openEvent(standing)
@@ -259,14 +261,14 @@ test('digits and questions are not lost to a form that is open', inSoak, async (
   await expect(tender.getByRole('button', { name: /^Exact cash/ })).toBeVisible()
 })
 
-test('nothing that was typed or chosen for one thing counts for the next', inSoak, async ({ startTill }) => {
+test('input and selections from one action never carry over to the next', inSoak, async ({ startTill }) => {
   const counter = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
   const { page, tender, notice, lastSale } = counter
   const { acts } = new OrdersPage(page)
   const search = page.getByRole('dialog', { name: 'Search' })
   await counter.openEvent('The Salt Road') // in zone A an adult is €38, in zone D €18 and a child €9
 
-  await test.step('digits at an empty basket never become cash', async () => {
+  await test.step('digits typed with an empty basket never become a cash amount', async () => {
     await press(page, 'F1')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     const [seat = ''] = await counter.seatsHeld()
@@ -276,14 +278,14 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await press(page, '5', '0', 'Enter')
     await expect(notice).toContainText('The basket is empty, so that amount was ignored.')
     await press(page, '5', '0')
-    // Without a pause, the digits would belong to the search.
+    // Without a pause, the digits would go to the search.
     await page.waitForTimeout(1_100)
     await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 150 })
     await press(page, 'Enter')
     await expect(tender).toContainText('Exact cash€38.00')
   })
 
-  await test.step('a sum that is taken back is gone, also after a declined card', async () => {
+  await test.step('a cleared amount stays cleared, even after a declined card', async () => {
     await press(page, 'F9')
     await expect(tender).toContainText('into the card terminal')
     await press(page, 'Alt+n')
@@ -310,7 +312,7 @@ test('nothing that was typed or chosen for one thing counts for the next', inSoa
     await counter.expectTotal('€72.00')
   })
 
-  await test.step('ticks end with their step, and a part says what it costs', async () => {
+  await test.step('ticked tickets are cleared after each step, and a partial collection shows its cost', async () => {
     await press(page, 'Control+Enter', ...'Quigley', 'Enter')
     await expect(lastSale).toContainText('not paid yet')
     await lastSale.getByRole('link').click()

@@ -16,7 +16,7 @@ const atTerminal = (counter: CounterPage, sum: string) =>
 const wasIt = (counter: CounterPage, sum: string) =>
   counter.page.getByRole('alert', { name: `Did the card terminal charge ${sum}?` })
 
-test('a card sale is four keys', mainJourney, async ({ counter }) => {
+test('a card sale takes four keys', mainJourney, async ({ counter }) => {
   await counter.openEvent(event)
   const keys = countKeys(counter.page)
   await keys.press('F1', 'F1', 'F9')
@@ -27,7 +27,7 @@ test('a card sale is four keys', mainJourney, async ({ counter }) => {
   expect(keys.pressed).toBeLessThanOrEqual(4)
 })
 
-test('a card that is declined is paid in cash instead, and the places never left the customer', async ({
+test('after a declined card the customer pays in cash, and the places stay held throughout', async ({
   counter,
 }) => {
   await counter.openEvent(event)
@@ -63,7 +63,7 @@ for (const { handed, keys, says, change } of [
     await expect(counter.lastSale).toContainText(change)
   })
 
-test('no answer and a reload: the cashier says whether it was charged, each answer has its end', async ({
+test('after no response and a reload, the cashier confirms whether the card was charged, and each answer is handled', async ({
   counter,
 }) => {
   await counter.openEvent(event)
@@ -99,7 +99,7 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
 })
 
 test(
-  'a payment at a device is found again after the application was killed',
+  'a card terminal payment is recovered after the application is killed',
   inSoak,
   async ({ till, startTill }) => {
     const first = await startTill({ endpoints: till.endpoints })
@@ -121,7 +121,7 @@ test(
   },
 )
 
-test('with the mouse alone: split into cash and card, a part taken back before', async ({ counter }) => {
+test('mouse only: a split between cash and card, after removing an earlier part', async ({ counter }) => {
   await counter.openEvent(event)
   const { page, tender } = counter
   await page.getByRole('button', { name: 'Adult: add one' }).click()
@@ -144,7 +144,7 @@ test('with the mouse alone: split into cash and card, a part taken back before',
 })
 
 test(
-  'two friends pay half by card each: one card is charged, the other declined and paid in cash',
+  'two friends each pay half by card: one card is charged, and the other is declined and replaced by cash',
   inSoak,
   async ({ counter }) => {
     await counter.openEvent(event)
@@ -157,7 +157,7 @@ test(
     await expect(cards).toContainText('€16.00in progress€16.00next')
     await page.keyboard.press('Enter')
     await expect(cards).toContainText('€16.00charged€16.00in progress')
-    // After a reload the till asks only about the open card; the other card stays paid.
+    // After a reload the till asks only about the pending card. The other card stays paid.
     await page.reload()
     await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged')
     await page.keyboard.press('Alt+n')
@@ -171,7 +171,7 @@ test(
   },
 )
 
-test('a gift card that does not suffice leaves the rest to cash', async ({ counter, till }) => {
+test('a gift card with too low a balance leaves the rest to pay in cash', async ({ counter, till }) => {
   const keys = await giveGiftCard(till)
   await counter.openEvent(event)
   const { keyboard } = counter.page
@@ -198,7 +198,7 @@ test('a gift card that does not suffice leaves the rest to cash', async ({ count
 })
 
 test(
-  'a card that is declined beside a gift card: the gift card pays its part once, cash the rest',
+  'when a card is declined alongside a gift card, the gift card pays its part once and cash pays the rest',
   inSoak,
   async ({ counter, till }) => {
     const keys = await giveGiftCard(till)
@@ -231,7 +231,7 @@ test(
   },
 )
 
-test('places are reserved for somebody, and others go on an invoice that is no money yet', async ({
+test('some places are reserved for a customer, and others go on an invoice that is not yet counted as takings', async ({
   counter,
 }) => {
   await counter.openEvent('The Salt Road')
@@ -274,7 +274,7 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   ).toBeVisible()
 })
 
-test('less than due, negative and absurd amounts sell nothing and lose nothing', async ({ counter }) => {
+test('insufficient, negative and absurd amounts sell nothing and lose nothing', async ({ counter }) => {
   await counter.openEvent(event)
   const received = counter.page.getByLabel('Cash received')
   await counter.page.keyboard.press('F1')
@@ -289,7 +289,7 @@ test('less than due, negative and absurd amounts sell nothing and lose nothing',
   await counter.expectTotal('€16.00')
 })
 
-test('a simulated card terminal approves, declines and says nothing', inSoak, async ({ counter, till }) => {
+test('a simulated card terminal can approve, decline or fail to respond', inSoak, async ({ counter, till }) => {
   const { page } = counter
   const office = await till.openWindow()
   await new SignInPage(office).signInAs('manager')
@@ -313,7 +313,7 @@ test('a simulated card terminal approves, declines and says nothing', inSoak, as
   await office.close()
 })
 
-test('every form of the tender passes axe', inSoak, async ({ counter }) => {
+test('every tender form passes axe', inSoak, async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(event)
   await page.keyboard.press('F1')
@@ -325,7 +325,7 @@ test('every form of the tender passes axe', inSoak, async ({ counter }) => {
   await page.keyboard.press('F9')
   await expect(atTerminal(counter, '€16.00')).toBeVisible()
   await expectAccessible(page)
-  // A quick double press: the second press must not answer the next question.
+  // In a quick double press, the second press must not answer the next prompt.
   await page.keyboard.press('Alt+u')
   await page.keyboard.press('Alt+u')
   await expect(wasIt(counter, '€16.00')).toBeVisible()
@@ -344,7 +344,7 @@ test('every form of the tender passes axe', inSoak, async ({ counter }) => {
 })
 
 test(
-  'typed cash that is short begins a split, also after a declined card, and Esc answers for no card',
+  'too little cash starts a split payment, even after a declined card, and Esc never answers the card prompt',
   inSoak,
   async ({ counter }) => {
     await counter.openEvent(event)

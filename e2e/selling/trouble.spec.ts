@@ -19,7 +19,7 @@ async function openRow(counter: CounterPage, row: string): Promise<number[]> {
   return counter.freeSeats()
 }
 
-test('a seat that went to another till a moment before: which, who has it, and one key takes the nearest', async ({
+test('when another till has just taken a seat, the counter shows which seat and who has it, and one key takes the nearest', async ({
   counter: north,
   till,
   startTill,
@@ -52,7 +52,7 @@ test('a seat that went to another till a moment before: which, who has it, and o
 })
 
 test(
-  'a hold that was ended is held again with one key; of a seat that went meanwhile it is told, and the rest is held',
+  'one key renews an expired hold, reporting any seat that has since been taken and holding the rest',
   inSoak,
   async ({ counter, till }) => {
     const keys = connectTo(till.endpoints)
@@ -99,7 +99,7 @@ test(
 )
 
 test(
-  'a window whose terminal ended says since when it shows old places, and sells nothing',
+  'a window whose terminal has stopped shows how old its seat data is, and sells nothing',
   onlyIn('browser', 'a window of the desktop ends with its till'),
   async ({ till, startTill }) => {
     const other = await startTill({ endpoints: till.endpoints })
@@ -113,10 +113,10 @@ test(
     await expect(page.getByText(/Last updated \d+ s ago/)).toBeVisible()
     await expect(counter.pay).toBeDisabled()
     await expect(counter.pay).toContainText(/Not connected\s*since \d\d:\d\d/)
-    // Reading goes on.
+    // The page can still be read.
     await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
     await expectAccessible(page)
-    // A screen whose script has not come waits for the till.
+    // A screen whose script has not loaded waits for the till.
     const askedAgain = page.waitForEvent('requestfailed', request => request.resourceType() === 'fetch')
     await page.getByRole('link', { name: 'Front of house' }).click()
     await askedAgain
@@ -125,7 +125,7 @@ test(
 )
 
 test(
-  'an address with an old key, or another till’s, leads at once to what to do',
+  'a URL with an old token or another till’s token immediately shows what to do',
   onlyIn('browser', 'a window of the desktop has no key'),
   async ({ till }) => {
     const page = await till.openWindow()
@@ -139,7 +139,7 @@ test(
 )
 
 test(
-  'a cashier is told that the clocks of two tills differ, and which till was closed when nobody can sell',
+  'a cashier is warned when two tills’ clocks differ, and told which till was closed when sales stop',
   inSoak,
   async ({ startTill }) => {
     const first = await startTill({ demo: true, nodes: 1 })
@@ -155,7 +155,7 @@ test(
   },
 )
 
-test('another sale’s card is not taken up in the middle of a split', async ({ counter }) => {
+test('another sale’s pending card cannot be resolved in the middle of a split payment', async ({ counter }) => {
   const { tender, basket } = counter
   const { press } = countKeys(counter.page)
   const answer = basket.getByRole('button', { name: 'Resolve', exact: true })

@@ -10,8 +10,8 @@ const sizes = [
 ]
 
 /**
- * Expects that the tender fits in the window without scrolling, that its buttons are large enough for a finger, that no
- * sum or time is cut off, and that at most one button is blue.
+ * Expects the tender panel to fit in the window without scrolling, with buttons large enough for a finger, no truncated
+ * amount or time, and at most one blue button.
  */
 async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   const size = page.viewportSize()
@@ -30,7 +30,7 @@ async function expectWholeTender({ page, tender }: CounterPage): Promise<void> {
   expect(await page.locator('button.bg-accent-fill:visible').count()).toBeLessThanOrEqual(1)
 }
 
-/** Runs in the page: finds the lines whose first sum or time is cut off by an ellipsis. */
+/** Runs in the page. Finds the lines whose first amount or time is truncated with an ellipsis. */
 function cutFigures(): string[] {
   return [...document.querySelectorAll('.truncate')].flatMap(line =>
     [...line.childNodes].flatMap(text => {
@@ -47,7 +47,7 @@ function cutFigures(): string[] {
 }
 
 test(
-  'from 960 by 600 to 4K the tender is whole in all its forms, beside a basket of many lines',
+  'from 960 by 600 to 4K, every tender form is fully visible beside a long basket',
   inSoak,
   async ({ counter }) => {
     const { page } = counter

@@ -3,7 +3,7 @@ import { savedFile } from '../drivers/saved-file'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 
-test('row 29: a German venue sets up its till, sells to an English guest, and keeps German books', async ({
+test('row 29: a German venue sets up its till, sells to an English customer, and keeps its accounts in German', async ({
   startTill,
 }) => {
   await using printer = await startFakePrinter()
@@ -74,7 +74,7 @@ test('row 29: a German venue sets up its till, sells to an English guest, and ke
     await expect(page.getByRole('button', { name: 'Verkaufsbereit' })).toBeVisible()
   })
 
-  await test.step('an event, typed the German way', async () => {
+  await test.step('an event entered in German formats', async () => {
     await find('neue Produktion', /Veranstaltung anlegen/)
     await field('Beginn').fill('morgen 19.30 Uhr')
     await field('Name').fill('Die Räuber')
@@ -86,7 +86,7 @@ test('row 29: a German venue sets up its till, sells to an English guest, and ke
     await expect(page.getByRole('button', { name: 'Verkauf schließen' })).toBeVisible()
   })
 
-  await test.step('a basket outlasts a change of the screen’s language', async () => {
+  await test.step('a basket survives a change of display language', async () => {
     await page.getByRole('link', { name: 'Verkauf', exact: true }).click()
     await expect(page.getByRole('region', { name: 'Die Räuber' })).toBeVisible()
     for (const key of ['F1', 'Alt+y']) await page.keyboard.press(key)
@@ -94,7 +94,7 @@ test('row 29: a German venue sets up its till, sells to an English guest, and ke
     await page.getByRole('menuitemradio', { name: 'English' }).click()
     await expect(page.getByRole('button', { name: /Exact cash.*€12.50/ })).toBeEnabled()
     await page.keyboard.press('Enter')
-    // A new venue takes no cash without a shift.
+    // A new venue requires an open shift to take cash.
     await expect(field('Float')).toBeFocused()
     for (const key of [...'100', 'Enter', 'F1', 'Enter']) await page.keyboard.press(key)
     await printer.printed(3)
@@ -102,7 +102,7 @@ test('row 29: a German venue sets up its till, sells to an English guest, and ke
     expect(printer.sheets[2]?.lines.join()).toMatch(/19:30.*12,50 €.*Gilt einmal/)
   })
 
-  await test.step('the user’s language comes back with them, and the books stay German', async () => {
+  await test.step('the user’s language is restored at sign-in, and the accounts stay in German', async () => {
     await click('appearance and sign-out')
     await page.getByRole('menuitem', { name: 'Sign out' }).click()
     await field('Benutzername').fill('juergen')

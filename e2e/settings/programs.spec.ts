@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('the list of keys shows one that was made elsewhere', async ({ till }) => {
+test('the API key list shows a key that was created elsewhere', async ({ till }) => {
   async function openPrograms() {
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('admin')

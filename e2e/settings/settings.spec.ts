@@ -7,7 +7,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('an admin sets the printer up, sees a test page come out, and the venue’s new name on the next ticket', async ({
+test('an admin sets up the printer, prints a test page, and sees the venue’s new name on the next ticket', async ({
   startTill,
 }) => {
   await using printer = await startFakePrinter()
@@ -35,7 +35,7 @@ test('an admin sets the printer up, sees a test page come out, and the venue’s
       card.getByText('Enter the path of a printer or serial port, such as /dev/usb/lp0.'),
     ).toBeVisible()
   }
-  // A valid device path that does not exist is reported when a page is printed.
+  // A well-formed device path that does not exist is reported when a page is printed.
   await card.getByRole('textbox', { name: 'Device file' }).fill('/dev/usb/lp97')
   await settings.save()
   await card.getByRole('button', { name: 'Print a test page' }).click()

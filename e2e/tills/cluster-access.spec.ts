@@ -4,7 +4,7 @@ import { inSoak } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'an admin tries the way to another cluster, sees where it ends, and saves only one that lets the till in',
+  'an admin tests the connection to another cluster, sees where it fails, and can save only a connection that works',
   inSoak,
   async ({ till, startTill }) => {
     const another = await startTill({ nodes: 1 })
@@ -45,7 +45,7 @@ test(
 )
 
 test(
-  'a till that no node lets in says why, node by node, and goes on when its addresses are corrected',
+  'a till that cannot connect to any node shows the reason for each, and resumes once its addresses are corrected',
   inSoak,
   async ({ till, startTill }) => {
     const lost = await startTill({ endpoints: ['http://127.0.0.1:1', 'http://127.0.0.1:2'] })

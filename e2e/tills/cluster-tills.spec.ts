@@ -7,7 +7,7 @@ import { inviteOnLoopback } from '../drivers/invite'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('an admin invites a till, which enters the code on its first screen and sells with the others, until it is shut out and comes back', async ({
+test('an admin invites a till, which joins by code and sells with the others, then has its access revoked and rejoins', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -22,7 +22,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await expectAccessible(page)
   const news = page.getByRole('region', { name: 'New features', exact: true })
   await expect(news).toBeHidden()
-  // A venue that an earlier release set up has no level.
+  // A venue set up by an earlier release has no format version.
   const keys = connectTo(till.endpoints)
   try {
     const olderTill = await enrolOlderTill(keys)
@@ -56,7 +56,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await expect(page.getByText('Balcony bar')).toBeVisible()
   await page.getByRole('button', { name: `Renew the certificate for ${id}` }).click()
   await expect(page.getByText(/certificate valid until/)).toBeVisible()
-  // While a code is open, this computer keeps listening, however late the other till asks why it was cut off.
+  // An open invitation keeps this computer listening, however late the other till asks why it was disconnected.
   const another = await inviteOnLoopback(till, page)
   await page.getByRole('button', { name: `Revoke access for ${id}…` }).click()
   await expectAccessible(page)

@@ -4,7 +4,7 @@ import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 
 test(
-  'a training is marked, ticks off a right sale, and leaves the real window as it was',
+  'training mode is labelled, ticks off a correct sale, and leaves the real window unchanged',
   journey,
   async ({ till, counter }) => {
     const { page } = counter
@@ -60,7 +60,7 @@ test(
     await expect(counter.lastSale).toContainText(realSale)
     await expect(band).toBeHidden()
     await counter.openEvent('Night Freight')
-    // More may be left: the holds of earlier specs run out.
+    // More places may be left, because holds from earlier specs expire.
     expect(await counter.placesLeft()).toBeGreaterThanOrEqual(left - 1)
     await expect.poll(() => existsSync(join(till.dataDir, 'training'))).toBe(false)
   },

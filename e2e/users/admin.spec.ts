@@ -5,7 +5,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
-  'a value nobody can read is shown to the admin by its key, and selling goes on',
+  'an unreadable value is shown to the admin by its key, and sales continue',
   journey,
   async ({ till }) => {
     const page = await till.openWindow()
@@ -33,7 +33,7 @@ test(
   },
 )
 
-test('the keyspace can be read, without a hash in any answer', async ({ till }) => {
+test('the keyspace can be browsed, and no response contains a hash', async ({ till }) => {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Admin' }).click()
@@ -45,13 +45,13 @@ test('the keyspace can be read, without a hash in any answer', async ({ till }) 
   await page.close()
 })
 
-test('what was sold can be asked in SQL, which changes nothing', async ({ till }) => {
+test('sales can be queried in read-only SQL', async ({ till }) => {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Admin' }).click()
   await page.getByRole('link', { name: 'Query sales' }).click()
   const question = page.getByRole('textbox', { name: 'Query' })
-  // The first query starts building the reporting copy; queries are refused until the copy is ready.
+  // The first query starts building the reporting database. Queries are refused until it is ready.
   await expect(async () => {
     await question.press('Control+Enter')
     await expect(page.getByRole('cell', { name: 'The Salt Road' })).toBeVisible({ timeout: 1_000 })

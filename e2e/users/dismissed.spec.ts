@@ -4,7 +4,7 @@ import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
-test('a cashier who is disabled is out at another till without touching a key, and the basket stays there', async ({
+test('a disabled cashier is signed out automatically at another till, and the basket stays there', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -44,7 +44,7 @@ test('a cashier who is disabled is out at another till without touching a key, a
 })
 
 test(
-  'somebody changes their own password over a sale, and the next key is for the sale',
+  'a user changes their own password during a sale, and the next key goes to the sale',
   inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })

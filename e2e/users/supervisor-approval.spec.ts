@@ -20,7 +20,7 @@ async function sellAndOpen(counter: CounterPage, count: number): Promise<OrdersP
   return orders
 }
 
-test('a cashier gives one of four tickets back with a supervisor’s PIN: six keys and a click', async ({
+test('a cashier refunds one of four tickets with a supervisor’s PIN, in six keys and a click', async ({
   counter,
   till,
 }) => {
@@ -43,7 +43,7 @@ test('a cashier gives one of four tickets back with a supervisor’s PIN: six ke
 })
 
 test(
-  'comps are sold with one yes for all of them, and a carer’s ticket needs none',
+  'one approval covers all comps in a sale, and a carer’s ticket needs none',
   inSoak,
   async ({ counter, till }) => {
     await setPin(till, pin)
@@ -72,7 +72,7 @@ test(
 )
 
 test(
-  'the customer finds two euros: the change is another one after a click, two digits and Enter',
+  'when the customer finds extra coins, a click, two digits and Enter recalculate the change',
   inSoak,
   async ({ counter }) => {
     const { page, basket, lastSale } = counter
@@ -92,7 +92,7 @@ test(
   },
 )
 
-test('a reservation is fetched by its name: the fifty is taken, and it is found by that name afterwards', async ({
+test('a reservation is collected by name and paid with €50, and can still be found by that name afterwards', async ({
   counter,
 }) => {
   const { page } = counter

@@ -6,7 +6,7 @@ import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
 test(
-  'a supervisor gives one of two seats away at a cashier’s till, with a PIN and a reason',
+  'a supervisor comps one of two seats at a cashier’s till, with a PIN and a reason',
   journey,
   async ({ counter, till }) => {
     await setPin(till, '4711')
@@ -40,7 +40,7 @@ test(
 )
 
 test(
-  'an order of last week is void with a supervisor’s PIN, and its seat is on sale again',
+  'an order from last week is voided with a supervisor’s PIN, and its seat goes back on sale',
   inSoak,
   async ({ counter, till }) => {
     await setPin(till, '4711')
@@ -70,7 +70,7 @@ test(
 )
 
 test(
-  'five wrong PINs, some at one till and some at another, lock it at both; a new PIN opens it again',
+  'five wrong attempts across two tills lock the PIN at both, and setting a new PIN unlocks it',
   inSoak,
   async ({ counter, till, startTill }) => {
     await setPin(till, '4711')

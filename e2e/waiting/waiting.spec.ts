@@ -6,7 +6,7 @@ import { demoPassword } from '../pages/sign-in-page'
 
 const eventId = 'declan-roche'
 
-test('a cashier takes a wish, passes an unanswered offer on, and sells past the list with a PIN', async ({
+test('a cashier adds a waiting-list entry, passes on an unanswered offer, and bypasses the list with a PIN', async ({
   startTill,
 }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -26,7 +26,7 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   for (const key of ['Alt+w', '1', 'Enter']) await keyboard.press(key)
   await expect(row(/^4 Zoltan Quist 1 ticket · 020 919 0001 Waiting/)).toBeChecked()
 
-  // A single seat that comes back fits only the third in line, and Zoltan.
+  // A single returned seat suits only the third person on the list and Zoltan.
   const { terminal, close } = await secondLine(till, page)
   await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
   const { rows } = await terminal.orders.find({ of: { by: 'event', eventId } })

@@ -17,7 +17,7 @@ function backgroundJobWith(plan: Partial<BackgroundJobPlan> & Pick<BackgroundJob
   }
 }
 
-it('looks only between its beginning and its end, with a pause after each look', async () => {
+it('runs only between begin and close, with a pause after each run', async () => {
   const work = vi.fn(() => new Promise<void>(resolve => setTimeout(resolve, 50)))
   const sweep = backgroundJobWith({ work })
   sweep.soon()
@@ -32,7 +32,7 @@ it('looks only between its beginning and its end, with a pause after each look',
   expect(work).toHaveBeenCalledTimes(3)
 })
 
-it('gives all who ask during a look one further look, after it', async () => {
+it('coalesces all requests made during a run into one follow-up run', async () => {
   const steps: string[] = []
   const sweep = backgroundJobWith({
     async work() {
@@ -47,7 +47,7 @@ it('gives all who ask during a look one further look, after it', async () => {
   expect(steps).toEqual(['begins', 'ends', 'begins', 'ends'])
 })
 
-it('sleeps as long as its work says, and wakes for the earliest wish', async () => {
+it('sleeps for as long as its work specifies, and wakes for the earliest request', async () => {
   const work = vi.fn(async () => Number.POSITIVE_INFINITY)
   const sweep = backgroundJobWith({ work, atOnce: true })
   sweep.begin()
@@ -60,7 +60,7 @@ it('sleeps as long as its work says, and wakes for the earliest wish', async () 
   expect(work).toHaveBeenCalledTimes(2)
 })
 
-it('goes on after a failure, logs each one once, and calls only a bug an error', async () => {
+it('continues after a failure, logs each failure once, and logs only bugs as errors', async () => {
   const silent = new ClusterFailure('unavailable', 'no answer')
   const failures = [silent, silent, new TypeError('a bug')]
   const sweep = backgroundJobWith({

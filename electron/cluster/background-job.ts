@@ -3,35 +3,36 @@ import type { Clock } from '../platform/clock'
 import type { Log } from '../platform/logging/log'
 import { ClusterFailure } from './etcd/model'
 
-/** Work that a terminal does again and again by itself. Two looks never overlap. */
+/** Work that a terminal repeats automatically. Runs never overlap. */
 export interface BackgroundJob {
-  /** Starts the timer. The terminal calls it when the background job's capability has recovered. */
+  /** Starts the timer. The terminal calls this once the job's capability has recovered. */
   begin(): void
-  /** Looks once, after a look that is under way. A failure goes to the log, and the background job goes on. */
+  /** Runs the job once, after any run in progress. A failure is logged and does not stop the job. */
   look(): Promise<void>
-  /** Makes sure that a background job which has begun looks within this time. */
+  /** Ensures that a started job runs within this time. */
   soon(withinMs?: number): void
   close(): void | Promise<void>
 }
 
 export interface BackgroundJobPlan {
-  /** The log names a failure `<name>-failed`. */
+  /** Failures are logged as `<name>-failed`. */
   name: string
-  /** Completes the log's sentence "could not …". */
+  /** Completes the log message "could not …". */
   does: string
-  /** The pause between two looks. One from a range is drawn anew each time, so that tills do not act together. */
+  /** The pause between runs. For a range, a random value is picked each time, so that tills do not all run together. */
   everyMs: number | { least: number; most: number }
-  /** The pause after a failure, if it is another one. */
+  /** The pause after a failure, if different from the usual pause. */
   againMs?: number
-  /** The first look comes when the background job begins, and not after the first pause. */
+  /** Run as soon as the job starts, rather than after the first pause. */
   atOnce?: boolean
   /**
-   * @param signal aborts when the background job is closed
-   * @returns the pause before the next look, if it is not the usual one. After `Infinity`, only `soon` brings a look.
+   * @param signal aborts when the job is closed
+   * @returns the pause before the next run, if different from the usual one. After `Infinity`, only `soon` triggers a
+   * run.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
   work(signal: AbortSignal): Promise<number | void>
-  /** Ends what the background job listens to or has open. */
+  /** Releases the job's listeners and open resources. */
   onClose?(): void | Promise<void>
 }
 
@@ -67,7 +68,7 @@ export function backgroundJob(
     timer = { atMs, cancel }
   }
 
-  /** A cluster that does not answer, or another till that was faster, is no fault of this one. */
+  /** An unreachable cluster or a race lost to another till is not this till's fault. */
   function report(err: unknown): void {
     if (signal.aborted || String(err) === lastFailure) return
     lastFailure = String(err)
@@ -88,7 +89,7 @@ export function backgroundJob(
     }
   }
 
-  /** All who ask during a look share the one look that follows it. */
+  /** All requests made during a run share a single follow-up run. */
   function look(): Promise<void> {
     if (running) {
       waiting ??= running.then(() => {

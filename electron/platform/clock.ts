@@ -1,8 +1,8 @@
 /** Time, injected so that tests can control it. */
 export interface Clock {
-  /** Milliseconds since the epoch: for what people and records see. */
+  /** Milliseconds since the epoch. Use for displayed and recorded times. */
   now(): number
-  /** Milliseconds on a clock that never jumps: for deadlines. */
+  /** Milliseconds on a clock that never jumps. Use for deadlines. */
   monotonic(): number
   /** Calls back after `ms` on the monotonic clock. @returns a function that cancels the timer. */
   after(ms: number, callback: () => void): () => void
@@ -18,7 +18,7 @@ export const systemClock: Clock = {
   },
 }
 
-/** The clock's time as the keyspace writes it. */
+/** The current time in the keyspace's timestamp format. */
 export function instantOf(clock: Pick<Clock, 'now'>): string {
   return new Date(clock.now()).toISOString()
 }

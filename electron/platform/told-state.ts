@@ -1,11 +1,11 @@
-/** A state that is sent whole to its listeners on each change. */
+/** Observable state. Listeners receive the whole state on each change. */
 export interface ObservableState<T> {
   state(): T
   /** Resolves as soon as the state differs from `known`, or `signal` aborts. */
   changed(known: T, signal: AbortSignal | undefined): Promise<void>
 }
 
-/** @returns the state as others see it, and `set` for its owner. */
+/** @returns the read-only state, plus `set` for its owner */
 export function toldState<T>(initial: T): ObservableState<T> & { set(next: T): void } {
   const waiting = new Set<() => void>()
   let state = initial

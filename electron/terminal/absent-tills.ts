@@ -7,7 +7,7 @@ import type { Actor } from './audit-log'
 import { editTill } from './till-record'
 import type { Uses } from './uses'
 
-/** The cluster since it last went back. */
+/** Identifies the cluster since its last restore. */
 interface Since {
   clusterId: string
   era: RestoreEpoch | undefined
@@ -15,7 +15,10 @@ interface Since {
 
 const idOf = ({ clusterId, era: restoreEpoch }: Since) => restoreEpoch?.eraId ?? clusterId
 
-/** Whether a till may have given numbers that only its papers tell. A host knows those of its hosted terminals. */
+/**
+ * Whether a till may have issued numbers that appear only on its printed documents. A host has the numbers of its hosted
+ * terminals.
+ */
 function needsPaper(till: StoredTerminal, since: Since): boolean {
   if (till.hostedBy || since.era?.handedIn.includes(till.terminalId)) return false
   if (till.comparedWith === undefined) return till.isPaperDue === true
@@ -23,8 +26,8 @@ function needsPaper(till: StoredTerminal, since: Since): boolean {
 }
 
 /**
- * The other tills whose journals a restored cluster lacks. None while running tills still hand in theirs.
- * `isDue`: their last numbers have yet to be read from paper.
+ * The other tills whose journals a restored cluster is missing. Empty while running tills are still submitting theirs.
+ * `isDue` means that their last numbers have yet to be read from printed documents.
  */
 export function absentTills({ replica: { state, epoch }, terminalId }: Uses<'replica' | 'terminalId'>) {
   const restoreEpoch = restoreEpochIn(state)
@@ -50,7 +53,10 @@ async function readTills({ connection, replica }: Uses<'connection' | 'replica'>
   return { tills, since: { clusterId, era: restoreEpochIn(replica.state) } }
 }
 
-/** For each other till whose numbers must be read from paper: what a transaction needs to note that they were. */
+/**
+ * For each other till whose numbers must be read from printed documents, the transaction parts that record that this was
+ * done.
+ */
 export async function papersDue(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   gap?: StoredTerminal['gap'],
@@ -61,7 +67,7 @@ export async function papersDue(
     .map(({ changed }) => changed({ paperReadIn: idOf(since), isPaperDue: undefined, gap }))
 }
 
-/** The same for this till, if it joined after the restore and has not been told its own numbers. */
+/** The same for this till, if it joined after the restore and its own numbers have not been entered. */
 export async function ownPaperDue(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   skippedPapers: StoredTerminal['skippedPapers'],
@@ -72,7 +78,7 @@ export async function ownPaperDue(
     .map(({ changed }) => changed({ ownPaperDueIn: undefined, skippedPapers }))
 }
 
-/** Ends the wait for a till, and for the terminals that it hosts. @throws Refusal as `editTill` does */
+/** Stops waiting for a till and the terminals that it hosts. @throws Refusal those of `editTill` */
 export async function giveUpTill(
   options: Uses<'connection' | 'replica' | 'auditLog'>,
   by: Actor,
@@ -98,7 +104,7 @@ export async function giveUpTill(
   })
 }
 
-/** Ends the reminder of a given-up till's papers. @throws Refusal as `editTill` does */
+/** Dismisses the reminder to re-enter an abandoned till's printed documents. @throws Refusal those of `editTill` */
 export async function confirmReentry(...[options, by, step]: Parameters<typeof giveUpTill>): Promise<void> {
   await editTill(options, by, step, till => ({
     value: { ...till, isReentryDue: undefined },

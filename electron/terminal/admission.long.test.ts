@@ -41,7 +41,7 @@ async function startTill(endpoint: string, credentials: Credentials) {
   }
 }
 
-it('says at its start what stands in the way, and comes up when that is mended', async () => {
+it('reports what prevents it from starting, and starts once that is fixed', async () => {
   await using node = await startSecuredNode()
   await using users = await demandSignIn(node, { till: 'secret' })
   await using till = await startTill(node.endpoint, { username: 'till', password: 'secret' })
@@ -54,7 +54,7 @@ it('says at its start what stands in the way, and comes up when that is mended',
   expect(await till.page.system.welcome()).toMatchObject({ empty: true })
 })
 
-it('stops selling within three seconds when its role loses its rights, and goes on when it has them again', async () => {
+it('stops selling within three seconds when its role loses its rights, and resumes when they are restored', async () => {
   await using node = await startSecuredNode()
   await using users = await demandSignIn(node, { till: 'secret' })
   await users.permit('till', namespace)
@@ -70,7 +70,7 @@ it('stops selling within three seconds when its role loses its rights, and goes 
   expect(await till.told(({ phase }) => phase === 'selling')).toBeLessThan(promisedMs(3_000))
 })
 
-it('stops within three seconds when a line to a node breaks whose certificate has ended, and goes on with a new one', async () => {
+it('stops within three seconds of losing its connection to a node with an expired certificate, and resumes with a new one', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const certificate = await makeNodeCertificate(authority, ['127.0.0.1'], { until })
   await using node = await startSecuredNode({ certificate })

@@ -13,9 +13,9 @@ const againAfterMs = 1_000
  * retries: most problems are fixed at the other end.
  */
 export async function untilAdmitted(options: {
-  /** The current access, which a user may correct between tries. */
+  /** The current access, which a user may correct between attempts. */
   access(): ClusterAccess & { namespace: string }
-  /** Looks for the computer that invited this terminal. @returns `false` if it has shut this terminal out */
+  /** Looks for the computer that invited this terminal. @returns `false` if it has revoked this terminal's access */
   lookForInviter(): Promise<boolean | undefined>
   status: StatusBoard
   log: Log
@@ -35,7 +35,7 @@ export async function untilAdmitted(options: {
     told = problems
     const before: boolean | undefined = letsIn
     letsIn = await lookForInviter()
-    // If anything changed, report it and retry at once.
+    // If anything changed, report it and retry immediately.
     if (letsIn !== before || access() !== tried) continue
     await pause(againAfterMs, undefined, { signal })
   }

@@ -16,7 +16,7 @@ let keys: Connection
 /** Behind the proxy. */
 let connection: Connection
 let auditLog: AuditLog
-/** How many transactions the book has sent. */
+/** How many transactions the audit log has sent. */
 let sent: number
 
 beforeAll(async () => {
@@ -55,7 +55,7 @@ const trail = async () => {
 }
 
 describe('an administrative step', () => {
-  it('is done once under its id, by whoever asks for it, and says so when it is asked for again', async () => {
+  it('is applied once per id, whoever requests it, and a repeat is reported as such', async () => {
     const named = { ...step('named'), compare: [], operationId: 'step-1' }
     expect(await auditLog.wasAdministered('step-1')).toBe(false)
     expect(await auditLog.administer(named)).not.toHaveProperty('repeated')
@@ -66,7 +66,7 @@ describe('an administrative step', () => {
     expect(await trail()).toEqual(['named'])
   })
 
-  it('with an id tells why it was refused by what it read, as one without', async () => {
+  it('with an id returns the values read on failure, like one without', async () => {
     await keys.txn({ compare: [], success: [put('there', 'x')] })
     const refused = { ...step('there'), operationId: 'step-2', failure: [get('there')] }
     const { succeeded, results } = await auditLog.administer(refused)
@@ -74,11 +74,11 @@ describe('an administrative step', () => {
     expect(await auditLog.wasAdministered('step-2')).toBe(false)
   })
 
-  it('is done once though every answer to it is lost for a while', async () => {
+  it('is applied once even if all its responses are lost for a while', async () => {
     await auditLog.administer(step('first'))
     proxy.dropNextAnswer()
     const done = auditLog.administer(step('a'))
-    // The first copy moved the ledger but its answer was lost, so the later copies are refused.
+    // The first copy advanced the sequences but its response was lost, so the later copies are refused.
     await expect.poll(trail).toEqual(['first', 'a'])
     await expect.poll(() => sent).toBeGreaterThan(2)
     await proxy.resume()
@@ -88,12 +88,12 @@ describe('an administrative step', () => {
     expect(await trail()).toEqual(['first', 'a', 'b'])
   })
 
-  it('is refused only when no earlier copy of it can be carried out any more', async () => {
+  it('is refused only when no earlier copy can still be applied', async () => {
     await auditLog.administer(step('first'))
     await keys.txn({ compare: [], success: [put('a', 'mine')] })
     proxy.stall('requests')
     const refused = auditLog.administer(step('a'))
-    // Two copies of it are under way.
+    // Two copies are in flight.
     await expect.poll(() => sent).toBeGreaterThan(2)
     const before = await keys.get(auditLog.key)
     await proxy.resume()
@@ -105,10 +105,10 @@ describe('an administrative step', () => {
     expect(await trail()).toEqual(['first', 'b'])
   })
 
-  it('is refused also when the fence after its copies had no answer', async () => {
+  it('is refused even if the fence after its copies got no response', async () => {
     await keys.txn({ compare: [], success: [put('a', 'mine')] })
-    // Lose the answers to two copies. The third is refused; then the fence moves the ledger, and its answer is lost
-    // too.
+    // Lose the responses to two copies. The third is refused; then the fence rewrites the sequences, and its response is
+    // lost too.
     const unheard = [1, 2, 4]
     const deaf: Connection = {
       ...keys,

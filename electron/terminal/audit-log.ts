@@ -19,99 +19,102 @@ import { type Clock, instantOf } from '../platform/clock'
 import { askToCompare } from './compared-journals'
 import { isUnanswered } from './refusing'
 
-/** The ledger as it was last seen, and the revision a transaction compares. */
+/** The sequences as last seen, and the revision that a transaction compares. */
 export interface SequencesSnapshot {
   sequences: Sequences
   modRevision: number
 }
 
-/** Numbers that people have on paper. */
+/** The numbers that appear on printed documents. */
 export type LastSequenceNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvoice', number>
 
-/** How far a terminal's audit trail has come: the number of its last record, and the hash that closes it. */
+/** The position of a terminal's audit trail: the number and hash of its last record. */
 export type TrailMark = Pick<Sequences, 'lastAudit' | 'auditHash'>
 
-/** What one audit record says. `subject` is the key it is about. */
+/** The content of one audit record. `subject` is the key it is about. */
 export type AuditLogEntry = { actor: string; subject: string; posting?: Posting | undefined } & AuditAction
 
-/** Who does something, as the audit trail names people. */
+/** The user who performs an action, as identified in the audit trail. */
 export interface Actor {
   username: string
 }
 
 /**
- * A terminal's ledger and audit trail. Every transaction that takes a number compares the ledger and writes it, so
- * one that was sent before the ledger moved can never be carried out after.
+ * A terminal's sequences and audit trail. Every transaction that takes a number compares and writes the sequences, so a
+ * transaction sent before they changed can never be applied afterwards.
  */
 export interface AuditLog {
   readonly key: string
-  /** The version of the application, which each record names. */
+  /** The application version, which is stored in each record. */
   readonly version: string | undefined
-  /** Runs `work` when nothing else that takes numbers is running. A queue is four times faster than a race here. */
+  /** Runs `work` when nothing else that takes numbers is running. Queueing is four times faster here than racing. */
   inTurn<T>(work: () => Promise<T>): Promise<T>
   /**
-   * The current ledger. If the cluster has lost writes of this terminal, the ledger is advanced before anything else is
-   * written, so that no number is given twice. The same step asks the terminals to compare their journals with the
-   * cluster.
+   * The current sequences. If the cluster has lost some of this terminal's writes, the sequences are advanced before
+   * anything else is written, so that no number is issued twice. The same step asks the terminals to compare their
+   * journals with the cluster.
    */
   latest(): Promise<SequencesSnapshot>
   /** Takes the last numbers and the end of the audit trail from the terminal's journal. */
   goOnAfter(numbers: LastSequenceNumbers, mark?: TrailMark): void
-  /** Returns the writes for `entry` and the ledger, and the resulting ledger. `moved` already has the new numbers. */
+  /**
+   * Returns the writes for `entry` and the sequences, along with the resulting sequences. `moved` already has the new
+   * numbers.
+   */
   record(moved: Sequences, entry: AuditLogEntry): { ops: Op[]; sequences: Sequences; record: AuditRecord }
-  /** Where the trail ends, as long as that is certain. */
+  /** The end of the trail, if known for certain. */
   readonly mark: TrailMark | undefined
-  /** A transaction that wrote `ledger` was carried out at `revision`. */
+  /** Records that a transaction wrote `sequences` at `revision`. */
   written(sequences: Sequences, revision: number): void
-  /** The ledger may have moved without us: it is read again next time. */
+  /** Invalidates the cached sequences, which may have changed, so that they are reread next time. */
   forget(): void
   /**
-   * Carries out an administrative step with its audit record, in one transaction, exactly once. After a lost answer it
-   * looks for the record in the trail. It reports failure only when no copy of the step can still succeed.
+   * Applies an administrative step and its audit record in one transaction, exactly once. After a lost response it looks
+   * for the record in the trail. It reports failure only when no copy of the step can still succeed.
    */
   administer(step: AdministrativeStep): Promise<Administered>
   /** Like `administer`, for a caller that is already inside `inTurn`, where it may also wait for a basket. */
   administerInTurn(step: AdministrativeStep): Promise<Administered>
-  /** Whether a step with this `operationId` was carried out, at whichever terminal. */
+  /** Whether a step with this `operationId` has been applied, at any terminal. */
   wasAdministered(operationId: string): Promise<boolean>
-  /** Resolves when no unanswered administrative message can still be carried out. */
+  /** Resolves when no unanswered administrative message can still be applied. */
   settled(): Promise<void>
-  /** Rewrites the ledger, so that no message from an earlier run of this terminal can still be carried out. */
+  /** Rewrites the sequences, so that no message from an earlier run of this terminal can still be applied. */
   fenceOff(): Promise<void>
 }
 
-/** `failure`: what is read back when a compare did not hold; its results come flat, in this order. */
+/** `failure` lists the reads to make if a compare fails; their results are returned flattened, in the same order. */
 export interface AdministrativeStep {
-  /** Chosen by the caller. A retry with the same id is the same step. */
+  /** Idempotency key, chosen by the caller. A retry with the same id does not repeat the step. */
   operationId?: string | undefined
   compare: readonly Compare[]
   success: readonly Op[]
   /** Further writes that need the number of the step's audit record. */
   recorded?(record: number): readonly Op[]
   failure?: readonly Op[]
-  /** What else changes in this terminal's ledger. */
+  /** Other changes to this terminal's sequences. */
   sequences?: Partial<Sequences>
   entry: AuditLogEntry
   /** Further audit records of the same step. They get the numbers after that of `entry`. */
   moreEntries?: readonly AuditLogEntry[]
 }
 
-/** `repeated`: the step had been carried out before, under its `operationId`, and nothing was done now. */
+/** `repeated` means that the step had already been applied under its `operationId`, so this call did nothing. */
 export type Administered = TxnResult & { repeated?: true }
 
 interface PlannedAuditWrite {
   txn: Txn
   record: AuditRecord
-  /** The ledger after the transaction. */
+  /** The sequences after the transaction. */
   sequences: Sequences
 }
 
-/** The ledger of a terminal that has written nothing yet. */
+/** The sequences of a terminal that has written nothing yet. */
 export const emptySequences: Sequences = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart }
 
-/** How often an administrative step is sent before its outcome is called unknown. */
+/** How many times an administrative step is sent before its outcome is reported as unknown. */
 const sendTries = 4
-/** How often a step is replanned. Late copies of unanswered messages, and their fences, move the ledger. */
+/** Maximum attempts to plan a step. Late copies of unanswered messages, and their fences, change the sequences. */
 const planTries = 12
 
 export function createAuditLog(options: {
@@ -127,7 +130,7 @@ export function createAuditLog(options: {
   let given: LastSequenceNumbers = { lastOrder: 0, lastReceipt: 0, lastInvoice: 0 }
   /** The last confirmed end of the trail. Only this terminal writes the trail, so a missing record means data loss. */
   let reached: TrailMark | undefined
-  /** The ledger revision that an unanswered administrative message compares. A copy of it may still succeed. */
+  /** The revision of the sequences that an unanswered administrative message compares. A copy of it may still succeed. */
   let outcomeUnknown: number | undefined
 
   const auditLog: AuditLog = {
@@ -196,7 +199,7 @@ export function createAuditLog(options: {
         if (!(await fence(await auditLog.latest()))) auditLog.forget()
       }),
     async administerInTurn(step) {
-      /** The transaction that was sent, and the ledger that it compares. Every retry is identical. */
+      /** The transaction that was sent, and the sequences that it compares. Every retry is identical. */
       let sent: (PlannedAuditWrite & { latest: SequencesSnapshot }) | undefined
       let lost: ClusterFailure | undefined
       let unanswered = 0
@@ -204,13 +207,14 @@ export function createAuditLog(options: {
         try {
           const latest = await auditLog.latest()
           if (sent && sent.latest.modRevision !== latest.modRevision) {
-            // The ledger moved, so no earlier copy can still succeed. Check whether one of them moved it.
+            // The sequences have changed, so no earlier copy can still succeed. Check whether one of those copies changed
+            // them.
             const written = await isWritten(sent.record)
             if (written) return { succeeded: true, revision: written.modRevision, results: [] }
             sent = lost = undefined
             unanswered = 0
           }
-          // Giving up is safe here: no copy of an earlier plan was carried out, and none still can be.
+          // Giving up is safe here: no copy of an earlier plan was applied, and none still can be.
           if (!sent && ++plans > planTries) throw new ClusterFailure('unavailable', `${key} moves on and on`)
           sent ??= { latest, ...planned(latest, step) }
           const result = await connection.txn(sent.txn)
@@ -248,7 +252,7 @@ export function createAuditLog(options: {
     let { ops, sequences, record } = auditLog.record({ ...latest.sequences, ...step.sequences }, entry)
     for (const more of step.moreEntries ?? []) {
       const next = auditLog.record(sequences, more)
-      // Only the last record's write of the ledger stays.
+      // Keep only the last record's write to the sequences.
       ops = [...ops.slice(0, -1), ...next.ops]
       sequences = next.sequences
     }
@@ -268,8 +272,8 @@ export function createAuditLog(options: {
   }
 
   /**
-   * Rewrites the ledger unchanged, so that no copy of an earlier message can succeed after failure is reported.
-   * @returns false when the ledger has moved: such a copy may have come first.
+   * Rewrites the sequences unchanged, so that no copy of an earlier message can succeed after failure is reported.
+   * @returns false if the sequences have changed, in which case such a copy may have arrived first.
    */
   async function fence(latest: SequencesSnapshot): Promise<boolean> {
     const { succeeded, revision } = await connection.txn({
@@ -292,8 +296,8 @@ export function createAuditLog(options: {
   }
 
   /**
-   * Continues after the cluster has lost data: advances the ledger to `numbers` and asks the terminals to compare their
-   * journals. After a lost answer or a conflict, the ledger is read again.
+   * Continues after the cluster has lost data: advances the sequences to `numbers` and asks the terminals to compare
+   * their journals. After a lost response or a conflict, the sequences are reread.
    * @throws ClusterFailure
    */
   async function goOn(

@@ -4,39 +4,39 @@ import type { Running } from './running'
 import type { TerminalParts } from './uses'
 
 /**
- * `counter` is the application's own terminal. A `training` sells on a copy of the venue. A `hosted` terminal sells
- * without a screen in the counter's process, such as the unattended one.
+ * `counter` is the application's own terminal. A `training` terminal sells on a copy of the venue. A `hosted` terminal,
+ * such as the unattended one, runs in the counter's process without a screen.
  */
 export type TerminalKind = 'counter' | 'training' | 'hosted'
 
-/** An enrolled terminal: what every capability starts from. */
+/** An enrolled terminal, which every capability receives when it starts. */
 export interface Terminal extends TerminalParts {
   /** The folder with the terminal's files for this cluster. */
   ownDir: string
-  /** Takes what must be closed when the terminal ends. */
+  /** Collects the resources to close when the terminal stops. */
   running: Running
-  /** Aborts when the terminal ends. */
+  /** Aborts when the terminal stops. */
   signal: AbortSignal
   patience: ClusterRetry
 }
 
 /** What a capability does in the core. Each has one such declaration, in the `index.ts` of its service. */
 export interface Capability<Needs, Gives, Routes, Kind extends TerminalKind> {
-  /** Every capability runs at the counter. These terminals have it too. */
+  /** Every capability runs at the counter. This lists the other kinds of terminal that also run it. */
   alsoIn?: readonly Kind[]
   /**
-   * Makes the services, and subscribes to lower ones.
-   * @param terminal with the services of the capabilities that have started before this one
+   * Creates the services and subscribes to lower-level ones.
+   * @param terminal includes the services of the capabilities that started before this one
    */
   start(terminal: Terminal & Needs): Gives | Promise<Gives>
-  /** Settles what an earlier run left open. It is called again if the cluster does not answer. */
+  /** Settles work left open by an earlier run. Retried if the cluster is unreachable. */
   recover?(terminal: Terminal & NoInfer<Needs & Gives>): Promise<void>
-  /** They begin when the capability's floor has recovered, and end with the terminal. */
+  /** The jobs start once the capability's floor has recovered, and stop with the terminal. */
   backgroundJobs?(terminal: Terminal & NoInfer<Needs & Gives>): readonly BackgroundJob[]
   routes?(terminal: Terminal & NoInfer<Needs & Gives>): Routes
 }
 
-/** Lets the compiler work out what a capability needs, gives and serves. */
+/** Lets the compiler infer what a capability needs, provides and serves. */
 export const capability = <Needs, Gives, Routes = unknown, Kind extends TerminalKind = never>(
   declared: Capability<Needs, Gives, Routes, Kind>,
 ) => declared

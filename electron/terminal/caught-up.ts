@@ -2,7 +2,7 @@ import { keyspace, prefixEnd } from '../data/keyspace'
 import type { ReplicaState } from '../data/replica'
 import type { Uses } from './uses'
 
-/** Waits until the replica has all that the cluster has now. @throws ClusterFailure */
+/** Waits until the replica has caught up with the cluster's current state. @throws ClusterFailure */
 export async function caughtUp({
   connection,
   replica,

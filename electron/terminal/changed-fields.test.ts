@@ -3,13 +3,13 @@ import { withChangedFields } from './changed-fields'
 
 const seen = { name: 'A Recital', start: 'seven', doors: null as string | null }
 
-it('changes what its author changed, and keeps what somebody else changed meanwhile', () => {
+it('applies its author’s changes and keeps another user’s concurrent changes', () => {
   const now = { ...seen, start: 'eight' }
   const wanted = { ...seen, doors: 'six' }
   expect(withChangedFields('it', { now, seen, wanted })).toEqual({ ...seen, start: 'eight', doors: 'six' })
 })
 
-it('refuses when both changed the same field, unless to the same', () => {
+it('refuses when both changed the same field, unless to the same value', () => {
   const wanted = { ...seen, start: 'nine' }
   const now = { ...seen, start: 'eight' }
   expect(() => withChangedFields('it', { now, seen, wanted })).toThrow('EDITED_MEANWHILE')

@@ -3,11 +3,11 @@ import type { Message } from '#shared/base/message'
 import { Refusal } from '#shared/contract/refusals'
 
 /**
- * Applies a form's changes to `now`: the fields in which `wanted` differs from `seen`. So two people can edit one
- * record at once, unless they change the same field.
+ * Applies a form's changes (the fields in which `wanted` differs from `seen`) to `now`. This lets two people edit one
+ * record concurrently, unless they change the same field.
  * @param what the record's name in a refusal
  * @returns undefined if nothing needs to change
- * @throws Refusal `EDITED_MEANWHILE` if somebody else changed one of those fields to another value
+ * @throws Refusal `EDITED_MEANWHILE` if another user changed one of those fields to a different value
  */
 export function withChangedFields<T extends object>(
   what: Message,

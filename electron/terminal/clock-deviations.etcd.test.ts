@@ -7,7 +7,7 @@ import { startTerminal } from '../tools/testing/terminal'
 import { workerCluster } from '../tools/testing/worker-cluster'
 import { createStatusBoard } from './status'
 
-it('shows a terminal that is an hour off the clock for as long as it is there', async () => {
+it('reports a terminal whose clock is an hour off for as long as it is present', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await using north = await startTerminal(cluster, { id: 'T01', namespace })

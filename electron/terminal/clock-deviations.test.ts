@@ -7,7 +7,7 @@ const shows = (clocks: Record<string, string>) =>
   new Map(Object.entries(clocks).map(([terminalId, clock]) => [terminalId, { clock, beat: 1 }]))
 
 describe('the clocks of other terminals', () => {
-  it('differ, or are merely a heartbeat old', () => {
+  it('are reported if they differ by more than a heartbeat’s age', () => {
     const presences = shows({
       T01: '2031-05-01T18:00:00Z',
       T02: '2031-05-01T21:00:00Z',
@@ -20,7 +20,7 @@ describe('the clocks of other terminals', () => {
     ])
   })
 
-  it('are forgotten when they were set right, or are gone', () => {
+  it('are forgotten once they are corrected or their terminal has left', () => {
     const before = ['T02', 'T03', 'T04'].map(terminalId => ({ terminalId, aheadMs: 60_000 }))
     const presences = shows({ T02: '2031-05-01T20:00:00Z', T04: '2031-05-01T21:00:00Z' })
     expect(differencesAfter(before, new Set(['T02', 'T03']), presences, own)).toEqual([
@@ -33,7 +33,7 @@ describe('the wrong clock', () => {
   const hour = 3_600_000
   const ahead = (terminalId: string, aheadMs: number) => ({ terminalId, aheadMs })
 
-  it('is the one that most of the others do not agree with, this terminal’s own among them', () => {
+  it('is the one that disagrees with the majority, even if it is this terminal’s own', () => {
     expect(deviationsOf([ahead('T02', hour)], ['T01', 'T02', 'T03'], 'T01')).toEqual([
       { terminalId: 'T02', aheadMs: hour, isSure: true },
     ])
@@ -44,7 +44,7 @@ describe('the wrong clock', () => {
     ])
   })
 
-  it('cannot be told where as many agree with one as with the other', () => {
+  it('cannot be identified when the clocks are evenly split', () => {
     const differing = [ahead('T02', hour)]
     const unsure = [{ terminalId: 'T02', aheadMs: hour, isSure: false }]
     expect(deviationsOf(differing, ['T01', 'T02'], 'T01')).toEqual(unsure)

@@ -4,7 +4,7 @@ import type { ReplicaState } from '../data/replica'
 /** A heartbeat cannot reliably show a smaller clock difference. */
 const toleratedMs = 5_000
 
-/** How far a terminal's clock is ahead of this one's, in whole seconds; below zero: it is behind. */
+/** How far a terminal's clock is ahead of this one's, in whole seconds; negative if it is behind. */
 export interface Ahead {
   terminalId: string
   aheadMs: number
@@ -13,9 +13,9 @@ export interface Ahead {
 const byTerminal = (a: Ahead, b: Ahead) => (a.terminalId < b.terminalId ? -1 : 1)
 
 /**
- * Which terminals' clocks differ from this one's. A heartbeat says what its clock showed when it was sent, so call this
- * as soon as it arrives.
- * @param changed the terminals whose heartbeat came in just now
+ * Which terminals' clocks differ from this one's. A heartbeat carries the time at which it was sent, so call this as soon
+ * as it arrives.
+ * @param changed the terminals whose heartbeats have just arrived
  */
 export function differencesAfter(
   before: readonly Ahead[],
@@ -35,7 +35,7 @@ export function differencesAfter(
 
 /**
  * Which clocks are wrong: those that differ from the median. If the two middle clocks disagree, as with two terminals,
- * nobody can tell, and only the differences are reported.
+ * this cannot be determined and only the differences are reported.
  * @param differing the clocks that differ from this terminal's; all other running terminals agree with it
  */
 export function deviationsOf(

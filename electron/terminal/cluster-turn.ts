@@ -6,16 +6,16 @@ import { untilAnswered } from '../cluster/etcd/until-answered'
 import { keyspace, type RunningTask } from '../data/keyspace'
 import type { Log } from '../platform/logging/log'
 
-/** A till that is silent for this long loses its turn. */
+/** A till that is unresponsive for this long loses its turn. */
 const leaseTtlSeconds = 15
-/** The tills of this process that have the turn. */
+/** The tills in this process that hold the turn. */
 const atIt = new WeakSet<Connection>()
 
 /**
- * Takes the turn to change the cluster, which only one till has at a time. If the cluster takes no writes, the task
- * begins without the turn, because that cluster still needs repair. After a restore the turn is taken again in the
- * restored cluster; a turn stored in the backup ends with its lease.
- * @returns a function that ends the turn
+ * Acquires the turn, a lock that lets only one till at a time change the cluster. If the cluster is not accepting writes,
+ * the task starts without it, because that cluster still needs repair. After a restore the turn is reacquired in the
+ * restored cluster; a turn stored in the backup expires with its lease.
+ * @returns a function that releases the turn
  * @throws Refusal `CLUSTER_BUSY`, with the other till's task and user
  */
 export async function takeTurn(
@@ -51,7 +51,7 @@ export async function takeTurn(
       { 'event.action': 'turn-not-taken', err: error },
       'could not reserve the cluster for a task; another till may begin one',
     )
-  /** The lease may expire while a task waits for somebody to start a node. */
+  /** The lease may expire while a task is waiting for someone to start a node. */
   const takeAgain = () => {
     if (!over.signal.aborted) untilAnswered(take, { signal: over.signal, againMs: 2_000 }).catch(warn)
   }

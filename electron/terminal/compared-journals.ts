@@ -2,7 +2,7 @@ import type { Connection, Txn } from '../cluster/etcd/model'
 import { put, unchanged } from '../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../data/keyspace'
 
-/** How many tills one transaction can compare beside its other keys. */
+/** How many tills one transaction can compare in addition to its other keys. */
 const tillsAtOnce = 100
 
 /**

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createConfirmations } from './confirmations'
 
-it('counts the last fifteen minutes, also where nothing was confirmed since', () => {
+it('covers only the last fifteen minutes, even if nothing has been confirmed since', () => {
   let nowMs = 0
   const clock = { now: () => nowMs, monotonic: () => nowMs }
   const confirmations = createConfirmations(clock)

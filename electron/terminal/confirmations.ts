@@ -1,9 +1,9 @@
 import type { Clock } from '../platform/clock'
 import type { Beat } from './presence'
 
-/** How long a confirmation counts in the admin's statistics. */
+/** How long a confirmation is included in the admin statistics. */
 const keptMs = 15 * 60_000
-/** How many recent confirmations make the figure on every screen. */
+/** How many recent confirmations the latency shown on every screen is based on. */
 const latest = 15
 
 /** How long the cluster took to confirm this terminal's guarded writes. */
@@ -20,7 +20,7 @@ export interface Confirmations {
 export function createConfirmations(clock: Pick<Clock, 'now' | 'monotonic'>): Confirmations {
   const confirmed: { at: number; ms: number }[] = []
   let last: Confirmations['last']
-  /** Drops old confirmations even when no new ones arrive, because they say nothing about the present. */
+  /** Drops old confirmations even when no new ones arrive, because they no longer reflect the current state. */
   const recent = () => {
     const oldest = clock.monotonic() - keptMs
     while (confirmed[0] && confirmed[0].at < oldest) confirmed.shift()

@@ -17,34 +17,34 @@ interface RecordEdit<Value> {
   kind: { edit(kv: KeyValue): Value; encode(value: NoInfer<Value>): string }
   key: string
   by: Actor
-  /** What a refusal calls the record. */
+  /** The record's name in a refusal. */
   what: Message
-  /** An edit that is asked for again with the same id is not made again. */
+  /** Idempotency key: a retry with the same id does not repeat the edit. */
   operationId?: string | undefined
 }
 
 /**
- * What becomes of the record. `undefined` as its value removes it. Without an action nothing is written, unless it is
- * `unrecorded`.
+ * The change to the record. A value of `undefined` removes it. Without an action nothing is written, unless `unrecorded`
+ * is set.
  */
 export type RecordChange<Value> = { value: Value } & ({ action?: never; unrecorded?: true } | (AuditAction & EditExtras))
 
 interface EditExtras {
-  /** What else must hold. */
+  /** Additional compares. */
   compare?: readonly Compare[]
-  /** What else the transaction writes. */
+  /** Additional writes. */
   also?: readonly Op[]
-  /** Awaited after the transaction, but not after a repetition of the edit. */
+  /** Awaited after the transaction, but not when the edit is a repeat. */
   onWritten?(revision: number): Promise<void>
 }
 
-/** How often a record is read again because another till wrote it first. */
+/** Maximum attempts when another till writes the record first. */
 export const editTries = 8
 
 /**
- * Makes, changes or removes a stored record, together with its audit record, exactly once.
- * @param change gets the record as it stands, and is called again when another till was faster. It may refuse.
- * @returns the record as it stands afterwards
+ * Creates, changes or removes a stored record together with its audit record, exactly once.
+ * @param change receives the current record, and is called again if another till wins the race. It may throw a refusal.
+ * @returns the resulting record
  * @throws Refusal `EDITED_MEANWHILE`, `UNREADABLE`, `UPDATE_NEEDED`, and those of `change`
  */
 export async function editRecord<Value, Next extends Value | undefined>(
@@ -55,7 +55,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
   const standing = async () => kind.edit(found(await connection.get(key), 'record', englishOf(what)))
   for (let tries = 0; tries < editTries; tries++) {
     const kv = await connection.get(key)
-    // Asked after the read, so that `change` never refuses an edit because of what that same edit has written.
+    // Checked after the read, so that `change` never refuses an edit because of that edit's own earlier write.
     if (operationId !== undefined && (await auditLog.wasAdministered(operationId))) return standing()
     const changed = await change(kv && kind.edit(kv))
     const isSame = unchanged(key, kv?.modRevision ?? 0)
@@ -80,7 +80,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
   throw new Refusal('EDITED_MEANWHILE', { what })
 }
 
-/** @throws Refusal `NOT_FOUND` where there is no value */
+/** @throws Refusal `NOT_FOUND` if there is no value */
 export function found<Value>(value: Value | undefined, what: Thing, id: string): Value {
   if (value === undefined) throw new Refusal('NOT_FOUND', { what, id })
   return value

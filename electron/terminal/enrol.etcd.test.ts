@@ -15,14 +15,14 @@ const venue = venueForEachTest()
 /** This clock makes the twenty-second wait take one second. */
 const hasty = { ...clock, monotonic: () => 20 * clock.monotonic() }
 
-it('gives two tills that enrol at once two numbers, also on computers of one name', async () => {
+it('gives different numbers to two tills that enrol concurrently, even on computers with the same name', async () => {
   const enrolled = (folderId: string) => {
     return enrol(venue.keys, { folder: 'till:/box-office', folderId, id: keptInMemory() }, clock)
   }
   expect(new Set(await Promise.all([enrolled('foyer'), enrolled('bar')])).size).toBe(2)
 })
 
-it('gives a new till no number that a till which is younger than a restored backup may have', async () => {
+it('never gives a new till a number that may belong to a till enrolled after the restored backup', async () => {
   const enrolledAt = '2026-11-20T12:00:00Z'
   const awaited = { terminalId: 'T02', name: 'T02', folder: '', enrolledAt, comparedWith: 'the-lost-cluster' }
   const { terminal } = keyspace
@@ -31,7 +31,7 @@ it('gives a new till no number that a till which is younger than a restored back
   expect([await enrolled('office'), await enrolled('foyer')]).toEqual(['T12', 'T13'])
 })
 
-it('starts again after a kill, and not from a copy of its folder while it runs', {
+it('restarts after a kill, but does not start from a copy of its folder while it is running', {
   timeout: 40_000,
 }, async () => {
   const start = (last?: string) => {
@@ -47,7 +47,7 @@ it('starts again after a kill, and not from a copy of its folder while it runs',
   await running.close()
 })
 
-it('knows its own sign again when the answer to its start was lost', async () => {
+it('recognises its own presence key when the response at startup was lost', async () => {
   const lost = async () => {
     throw new ClusterFailure('outcome-unknown', 'The answer was lost')
   }
@@ -72,7 +72,7 @@ it('knows its own sign again when the answer to its start was lost', async () =>
   await running.close()
 })
 
-it('is enrolled again as it was by a cluster that has forgotten it', async () => {
+it('is re-enrolled unchanged in a cluster that has lost its record', async () => {
   const line = await venue.proxy()
   const { replica, connection } = await venue.start('T01', { endpoints: [line.address] })
   const stop = stayEnrolled({

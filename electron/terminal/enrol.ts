@@ -31,9 +31,9 @@ export interface TerminalFolder extends DataFolder {
 }
 
 /**
- * The id of this folder's terminal. A folder without one is enrolled under the next free number (`T01`, `T02`…); two that
- * enrol at once get two numbers, because the key is only made where it is absent.
- * @throws EnrolmentFailure where the venue was raised above this release, before anything is written
+ * The id of this folder's terminal. A folder without one is enrolled under the next free number (`T01`, `T02`…).
+ * Concurrent enrolments get different numbers, because the key is only created if it is absent.
+ * @throws EnrolmentFailure before anything is written, if the venue's data format is newer than this release
  */
 export async function enrol(
   connection: Connection,
@@ -89,7 +89,7 @@ export function stayEnrolled(options: StayEnrolledOptions): () => void {
   }
 }
 
-/** So many numbers after an awaited till's are left to the tills that a restored backup does not know. */
+/** How many numbers to skip after an awaited till's, in case they belong to tills that are missing from a restored backup. */
 const leftToUnknown = 9
 
 async function readEnrolled(connection: Connection) {
@@ -115,7 +115,7 @@ const newTerminal = (terminalId: string, folder: DataFolder, clock: Clock): Stor
   firstLevel: releaseFormatVersion,
 })
 
-/** Makes the terminal's key where it is absent. @returns whether the key is this folder's. */
+/** Creates the terminal's key if it is absent. @returns whether the key belongs to this folder. */
 async function ensureEnrolled(connection: Connection, terminal: StoredTerminal): Promise<boolean> {
   const key = keyspace.terminal.key(terminal.terminalId)
   const value = keyspace.terminal.encode(terminal)
@@ -125,7 +125,7 @@ async function ensureEnrolled(connection: Connection, terminal: StoredTerminal):
     const { folder, folderId } = keyspace.terminal.read(kv)
     return folder === terminal.folder && folderId === terminal.folderId
   }
-  // A full cluster refuses even a write whose condition does not hold.
+  // A full cluster rejects a write even if its condition is false.
   const known = await isOurs()
   if (known !== undefined) return known
   try {
@@ -152,7 +152,7 @@ interface Lives {
 /**
  * Waits until no other folder has a presence key under this terminal's id.
  * @returns this folder's own earlier presence key, if it still exists
- * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ * @throws EnrolmentFailure if a copy of this folder is running elsewhere.
  */
 export async function untilNobodyElse(
   connection: Connection,
@@ -173,9 +173,9 @@ export async function untilNobodyElse(
 }
 
 /**
- * Writes this terminal's presence key, if the key is absent or is this folder's own from before.
+ * Writes this terminal's presence key, if it is absent or left over from this folder's previous run.
  * @returns the key's revision
- * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ * @throws EnrolmentFailure if a copy of this folder is running elsewhere.
  */
 export async function claimPresence(
   connection: Connection,

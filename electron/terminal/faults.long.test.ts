@@ -48,7 +48,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const sold: string[] = []
   return {
     shown,
-    /** Sells one ticket, retrying under the same id until the outcome is known, and anew if the sale was not made. */
+    /** Sells one ticket, retrying with the same id until the outcome is known, and starting again if the sale failed. */
     async sell() {
       const { adultMinor } = smallVenue.floor
       const sale = {
@@ -99,7 +99,7 @@ async function nodesByRole(cluster: TestCluster) {
 
 type Open = Awaited<ReturnType<typeof openTill>>
 
-/** These nodes fail; the till hardly notices, and never says that it does not sell. */
+/** Checks that when these nodes fail, the till is barely affected and never reports that it cannot sell. */
 async function goesOnWithout(
   { cluster, till }: { cluster: TestCluster; till: Open },
   failing: TestCluster['nodes'],
@@ -120,7 +120,7 @@ async function goesOnWithout(
   await eventually(async () => expect((await witness.members()).every(({ answers }) => answers)).toBe(true))
 }
 
-describe('a till goes on selling', () => {
+describe('a till keeps selling', () => {
   let cluster: TestCluster
   let till: Open
   beforeAll(async () => {
@@ -143,7 +143,7 @@ describe('a till goes on selling', () => {
   })
 })
 
-it('row 1: a till goes on selling when two of five freeze or are killed, the leader among them', {
+it('row 1: a till keeps selling when two of five nodes freeze or are killed, including the leader', {
   timeout: 60_000,
 }, async () => {
   await using cluster = await startCluster({ nodes: 5 })
@@ -165,7 +165,7 @@ async function startWays(cluster: TestCluster) {
   }
 }
 
-describe('a till stops with the right word within three seconds, and goes on by itself', () => {
+describe('a till stops with the correct status within three seconds, and resumes automatically', () => {
   const stopped: [string, ObservedPhase, (cluster: TestCluster, ways: FaultProxy[]) => Promise<() => unknown>][] = [
     [
       'two of three nodes freeze',
@@ -237,7 +237,7 @@ describe('a till stops with the right word within three seconds, and goes on by 
   })
 })
 
-it('a till keeps every sale when all nodes are killed at once, as when the power goes', {
+it('a till keeps every sale when all nodes are killed simultaneously, as in a power cut', {
   timeout: 60_000,
 }, async () => {
   await using cluster = await startCluster({ nodes: 3 })
@@ -267,8 +267,8 @@ it('a till sells over a slow link', { timeout: 60_000 }, async () => {
   await till.expectAllKept()
 })
 
-describe.skipIf(!mayMount)('a disk that hangs (only root may make such a disk)', () => {
-  it('costs a moment where one node is on it, even if it led', { timeout: 60_000 }, async () => {
+describe.skipIf(!mayMount)('a disk that hangs (requires root)', () => {
+  it('causes only a brief pause when one node is on it, even the leader', { timeout: 60_000 }, async () => {
     await using disk = makeDisk()
     await using cluster = await startCluster({ nodes: 3, prepare: disk.takes(['node-1']) })
     await using till = await openTill(cluster)
@@ -288,7 +288,7 @@ describe.skipIf(!mayMount)('a disk that hangs (only root may make such a disk)',
     await till.expectAllKept()
   })
 
-  it('stops selling within three seconds where all nodes are on it, though each of them answers', {
+  it('stops sales within three seconds when all nodes are on it, although they all respond', {
     timeout: 60_000,
   }, async () => {
     await using disk = makeDisk()
@@ -306,7 +306,7 @@ describe.skipIf(!mayMount)('a disk that hangs (only root may make such a disk)',
 })
 
 it.skipIf(!mayMount)(
-  'a till sells, slowly, where the disk of all nodes stalls again and again (only root may make such a disk)',
+  'a till sells, slowly, when the disk of all nodes stalls repeatedly (requires root)',
   { timeout: 60_000 },
   async () => {
     await using disk = makeDisk()

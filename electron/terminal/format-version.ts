@@ -8,14 +8,14 @@ import {
 } from '../data/keyspace'
 import { type Replica, type ReplicaState, venueFormatVersion } from '../data/replica'
 
-/** The venue's level as the cluster has it now. */
+/** Reads the venue's current data format version from the cluster. */
 export async function readFormatVersion(connection: Connection): Promise<number> {
   const kv = await connection.get(keyspace.config.level.key())
   const decoded = kv && keyspace.config.level.decode(kv.value)
   return decoded?.ok ? decoded.value.level : formatVersions.first
 }
 
-/** The ids of the running tills that do not know this level. */
+/** The ids of the running tills that do not support this format version. */
 export const olderTills = (
   presences: Iterable<readonly [string, Pick<StoredPresence, 'level'>]>,
   wanted = releaseFormatVersion,
@@ -26,18 +26,18 @@ export const olderTills = (
     )
     .sort()
 
-/** The level that all tills have known from their first day. Raising the venue so far stops none of them. */
+/** The format version that every till has supported since it was enrolled. Raising the venue to it cannot stop any of them. */
 export const nativeFormatVersion = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
   Math.min(
     releaseFormatVersion,
     ...[...terminals.values()].map(({ firstLevel = formatVersions.first }) => firstLevel),
   )
 
-/** Whether the venue is at this level, or rises to it by itself when it first needs it. */
+/** Whether the venue is at this format version, or will be raised to it automatically when first needed. */
 export const reaches = (state: ReplicaState, formatVersion: number): boolean =>
   Math.max(venueFormatVersion(state), nativeFormatVersion(state)) >= formatVersion
 
-/** The same as the cluster has it now, for a command, which has no replica. */
+/** Like `reaches`, but reads from the cluster. For CLI commands, which have no replica. */
 export async function reachesNow(connection: Connection, formatVersion: number): Promise<boolean> {
   const terminals: ReplicaState['terminals'] = new Map()
   for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
@@ -46,9 +46,9 @@ export async function reachesNow(connection: Connection, formatVersion: number):
 }
 
 /**
- * The same connection, but it sends no value above the venue's level, and no transaction at all once the venue is above
- * this release. So a till that was cut off while the venue was raised holds no seat and writes no tombstone when it is
- * back.
+ * Wraps the connection so that it sends no value above the venue's format version, and no transactions at all once the
+ * venue's format is newer than this release. A till that was disconnected while the version was raised therefore cannot
+ * hold a seat or write a tombstone when it reconnects.
  */
 export function withinFormatVersion(connection: Connection, replica: Replica): Connection {
   const txn: Connection['txn'] = async (sent, options) => {
@@ -70,13 +70,13 @@ export function withinFormatVersion(connection: Connection, replica: Replica): C
   return Object.create(connection, { txn: { value: txn } })
 }
 
-/** Whether this failure, or its cause, is that `withinLevel` did not send a value. */
+/** Whether this failure, or its cause, is `withinFormatVersion` refusing to send a value. */
 export const needsNewerFormat = (failure: unknown): boolean =>
   failure instanceof ClusterFailure
     ? failure.reason === 'house-older'
     : failure instanceof Error && needsNewerFormat(failure.cause)
 
-/** The step that raises the venue writes these at the new level. */
+/** The step that raises the format version writes these keys at the new version. */
 const rising = [keyspace.terminal.prefix(), keyspace.ledger.prefix()]
 
 function isAbove({ success, failure = [] }: Txn, formatVersion: number): boolean {

@@ -2,7 +2,7 @@ import type { RunBy } from '#shared/cluster/run-by'
 import type { RestartableCluster } from '../cluster/etcd/local'
 import type { NodeAgent } from '../cluster/node-agent'
 
-/** Where the venue's data lives. It changes while a till sells, when the computers become the cluster: read it each time. */
+/** Where the venue's data lives. Do not cache it: it changes on a running till when the computers become the cluster. */
 export interface Home {
   readonly runBy: RunBy
   /** The nodes, if this application runs them. */

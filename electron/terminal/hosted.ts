@@ -5,7 +5,7 @@ import type { ReplicaState } from '../data/replica'
 export const hostOf = ({ terminals }: Pick<ReplicaState, 'terminals'>, terminalId: string): string =>
   terminals.get(terminalId)?.hostedBy ?? terminalId
 
-/** Whether an order was paid without a cashier, so that no counter has printed its tickets with the sale. */
+/** Whether an order was paid without a cashier, in which case its tickets were not printed at a counter. */
 export function isPaidUnattended(state: Pick<ReplicaState, 'terminals'>, order: Order): boolean {
   const paidAt = order.settledBy ?? order.terminalId
   return order.status === 'sold' && hostOf(state, paidAt) !== paidAt

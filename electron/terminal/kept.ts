@@ -1,11 +1,11 @@
-/** One value of this terminal that outlives its process. */
+/** A value that this terminal persists across restarts. */
 export interface PersistedValue<T> {
-  /** Undefined where nothing was kept yet. */
+  /** Undefined if nothing has been stored yet. */
   read(): Promise<T | undefined>
   write(value: T): Promise<void>
 }
 
-/** Values of this terminal that outlive its process, each under its id. */
+/** Values that this terminal persists across restarts, by id. */
 export interface KeptEach<T> {
   /** Rejects for a value that cannot be read. */
   read(id: string): Promise<T | undefined>

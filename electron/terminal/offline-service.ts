@@ -3,12 +3,12 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Terminal } from './capability'
 
 /**
- * What an offline service starts from. An offline service is the part of a capability that works from the till's own
- * files, before the cluster has answered. The capability gets it when the terminal is up.
+ * The parts that an offline service starts with. An offline service is the part of a capability that works from the
+ * till's own files before the cluster has responded. It is passed to the capability once the terminal is up.
  */
 export type OwnFiles = Pick<Terminal, 'ownDir' | 'clock' | 'log' | 'running'>
 
-/** A method for each `withoutCluster` procedure of a domain. It decides itself whom it serves. */
+/** A method for each `withoutCluster` procedure of a domain. Each method does its own authorisation. */
 export type OfflineServiceRoutes<D extends Domain> = {
   [Name in ProcedureName<D>]: Service<D, Name>[Name] extends (input: infer Input) => Promise<infer Said>
     ? (

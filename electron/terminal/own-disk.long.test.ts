@@ -22,9 +22,9 @@ async function mounted(options: string): Promise<string> {
 }
 
 describe.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
-  'a disk that root mounts on Linux',
+  'a disk mounted by root on Linux',
   () => {
-    it('stops the till while it is full, and is named as the reason', async () => {
+    it('stops the till while it is full, and is reported as the reason', async () => {
       const cluster = await workerCluster()
       const namespace = cluster.freshNamespace()
       await openSmallVenue(cluster.connection(namespace), 50)
@@ -51,7 +51,7 @@ describe.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
       await sellFor(page, 'card')
     }, 120_000)
 
-    it('is not called full when it is read-only', async () => {
+    it('is not reported as full when it is read-only', async () => {
       expect(await tryDisk(await mounted('ro'))).toBe('disk-failed')
     })
   },

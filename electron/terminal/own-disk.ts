@@ -6,10 +6,10 @@ import { systemClock } from '../platform/clock'
 import type { Log } from '../platform/logging/log'
 import { open, rm } from '../platform/os/file-system'
 
-/** As much as a large sale writes. Random, because a file system may store zeros in no space at all. */
+/** About the size of a large sale's write. Random, because a file system may store zeros without using any space. */
 const trial = randomBytes(16_384)
 
-/** Other errors, such as a virus scanner's hold on the new file, do not reach the journal, which is open already. */
+/** Other errors, such as a virus scanner locking the new file, do not affect the journal, which is already open. */
 const faults: Record<string, DiskPhase> = {
   ENOSPC: 'disk-full',
   EDQUOT: 'disk-full',
@@ -18,7 +18,7 @@ const faults: Record<string, DiskPhase> = {
   EIO: 'disk-failed',
 }
 
-/** Writes to a till's folder as a sale does. @returns what would stop a sale, if anything */
+/** Writes to a till's folder as a sale does. @returns the fault that would stop a sale, if any */
 export async function tryDisk(folder: string): Promise<DiskPhase | undefined> {
   const path = join(folder, '.disk-trial')
   try {
@@ -36,7 +36,7 @@ export async function tryDisk(folder: string): Promise<DiskPhase | undefined> {
   }
 }
 
-/** Every sale goes to the till's journal first, so a cluster that confirms writes is not enough to sell. */
+/** Every sale is written to the till's journal first, so selling needs a working disk as well as a working cluster. */
 export function watchDisk(
   folder: string,
   log: Log,

@@ -14,22 +14,22 @@ export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Prom
   })
 }
 
-/** How a terminal's start deals with a cluster that does not answer, or takes no changes. */
+/** How a starting terminal handles a cluster that is unreachable or not accepting writes. */
 export interface ClusterRetry {
   untilReached<T>(work: () => Promise<T>): Promise<T>
   untilReachedOrMended(work: () => Promise<void>): Promise<void>
 }
 
-/** For a terminal whose start somebody is watching: it waits, and says so. */
+/** For a terminal that a user is watching start: it waits for the cluster and shows that it is waiting. */
 export const patient = (options: { status: StatusBoard; signal: AbortSignal; log: Log }): ClusterRetry => ({
   untilReached: work => untilReached(work, options),
   untilReachedOrMended: work => untilReachedOrMended(work, options),
 })
 
-/** For a terminal whose start fails with the cluster. Whoever needs it starts it again. */
+/** For a terminal that fails to start if the cluster fails. The caller restarts it when needed. */
 export const impatient: ClusterRetry = { untilReached: work => work(), untilReachedOrMended: work => work() }
 
-/** Tries again for as long as the cluster does not answer: a till may be switched on before the machines it uses. */
+/** Retries for as long as the cluster is unreachable, since a till may be switched on before the machines it uses. */
 function untilReached<T>(
   work: () => Promise<T>,
   { status, signal }: { status: StatusBoard; signal: AbortSignal },
@@ -38,12 +38,12 @@ function untilReached<T>(
   return untilAnswered(() => unlessAborted(work(), signal), { signal, onWait })
 }
 
-/** The pause between two tries while the cluster needs repair. */
+/** The pause between attempts while the cluster needs repair. */
 const mendedAgainMs = 500
 
 /**
- * Runs `work` during the terminal's start. If the cluster needs repair first, the start goes on and `work` runs after
- * the repair, because an admin can see and fix the problem only on a running till.
+ * Runs `work` while the terminal starts. If the cluster needs repair first, startup continues and `work` runs after the
+ * repair, because an admin can only see and fix the problem on a running till.
  */
 function untilReachedOrMended(
   work: () => Promise<void>,

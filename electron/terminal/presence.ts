@@ -8,14 +8,14 @@ import { claimPresence, untilNobodyElse } from './enrol'
 import type { PersistedValue } from './kept'
 import type { Uses } from './uses'
 
-/** A till that is silent for this long is taken for gone. */
+/** A till that sends no heartbeat for this long is considered gone. */
 const leaseTtlSeconds = 15
 /** Every beat is a guarded write through the whole cluster. It also shows every till that its watch is alive. */
 const beatEveryMs = 2_000
 /** Retry sooner after an unconfirmed beat, because the beat decides the till's selling status. */
 const beatAgainMs = 500
 
-/** What the last beat said. */
+/** The result of the last heartbeat. */
 export type Beat =
   | { confirmed: true; ms: number; revision: number }
   | { confirmed: false; failure: ClusterFailure }
@@ -37,8 +37,8 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
 }
 
 /**
- * Keeps this terminal's presence in the cluster, and tells after each beat whether the cluster confirmed it.
- * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ * Maintains this terminal's presence in the cluster, and reports whether each heartbeat was confirmed.
+ * @throws EnrolmentFailure if a copy of this folder is running elsewhere.
  */
 export async function keepPresence(options: KeepPresenceOptions): Promise<Presence> {
   const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
@@ -70,7 +70,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
       const claim = { ...who(), leaseId: kept.leaseId }
       revision = await claimPresence(connection, claim, lives, clock)
     } catch (error) {
-      // Stop renewing the lease, or a presence key whose answer was lost would stay for ever.
+      // Stop renewing the lease, or a presence key whose response was lost would remain forever.
       void kept.close()
       throw error
     }
@@ -89,7 +89,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
           compare: [unchanged(key, revision)],
           success: [put(key, value, { leaseId })],
         })
-        // An unanswered beat moved the key, or the lease ended. Claim the key again, which checks its owner.
+        // An unanswered heartbeat changed the key, or the lease expired. Claim the key again, which checks its owner.
         if (result.succeeded) revision = result.revision
         else await stand()
       }

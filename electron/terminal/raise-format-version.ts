@@ -12,9 +12,9 @@ import type { Uses } from './uses'
 const { presence, terminal, ledger: sequences, config } = keyspace
 
 /**
- * Raises the venue, by default to this release's level, in one transaction. It writes every till's record at the new `v`,
- * which stops an older till's start before that till settles anything. It also writes every ledger, which refuses the
- * sales of an older till that was only cut off.
+ * Raises the venue's data format version in one transaction, by default to this release's. It rewrites every till's
+ * record at the new `v`, which stops an older till from starting before it settles anything. It also rewrites every
+ * terminal's sequences, so that sales from an older till that was merely disconnected are refused.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
 export function raiseFormatVersion(
@@ -42,9 +42,9 @@ export function raiseFormatVersion(
 }
 
 /**
- * Raises a venue that needs `level`, if all its tills have known that level from their first day.
- * @returns whether the venue is at that level now
- * @throws Refusal as `raiseLevel`
+ * Raises the venue to the required format version, if every till has supported it since it was enrolled.
+ * @returns whether the venue is now at that version
+ * @throws Refusal those of `raiseFormatVersion`
  */
 export async function raiseFor(
   options: EditOptions & Uses<'replica'>,
@@ -91,7 +91,7 @@ async function raising(
   }
 }
 
-/** The keys under `prefix`, and the compare that none was made or written since. */
+/** The keys under `prefix`, and a compare that checks that none has been created or changed since. */
 async function readAll(connection: Connection, prefix: string) {
   const rangeEnd = prefixEnd(prefix)
   const { kvs, revision } = await connection.range(prefix, rangeEnd)

@@ -3,15 +3,15 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Touched, toldState } from '../data/replica'
 import type { Uses } from './uses'
 
-/** After each read, a feed rests this many times as long as the read took, so that it never slows the counter. */
+/** After each read, a feed pauses for this multiple of the read's duration, so that it never slows the counter. */
 const restFactor = 4
 const longestRestMs = 2_000
 
-/** Feeds of what the replica does not keep. They read the cluster again after each change that concerns them. */
+/** Feeds for data that the replica does not keep. They reread the cluster after each relevant change. */
 export function readingAgain({ replica }: Uses<'replica'>) {
   const wakers = new Set<() => void>()
   return {
-    /** For a change at this terminal, of which the cluster knows nothing. */
+    /** For a local change that is not visible in the cluster. */
     refresh(): void {
       for (const wake of wakers) wake()
     },

@@ -11,7 +11,7 @@ import { recordLater, recordWhatWaits } from './record-later'
 const entry = { actor: 'ines', action: 'cluster-make-room', subject: 'terminal:T01' } as AuditLogEntry
 const full = new ClusterFailure('refused', 'database space exceeded', 'no-space')
 
-/** A till whose cluster fails in these ways, one after another, and then takes records. */
+/** A till whose cluster fails with each of these errors in turn, and then accepts records. */
 async function tillWith(...failures: ClusterFailure[]) {
   const ownDir = await mkdtemp(join(tmpdir(), 'record-later-'))
   onTestFinished(() => rm(ownDir, { recursive: true, force: true, maxRetries: 5 }))
@@ -25,13 +25,13 @@ async function tillWith(...failures: ClusterFailure[]) {
   return { auditLog: { administer } as unknown as AuditLog, log, waitingRecords, written, failures }
 }
 
-it('waits through a full store, and through the restart of its nodes', async () => {
+it('keeps retrying while the store is full and while its nodes restart', async () => {
   const till = await tillWith(full, new ClusterFailure('unavailable', 'nobody answers'))
   recordLater(till, entry, 20)
   await vi.waitFor(() => expect(till.written).toEqual([entry]), 5_000)
 })
 
-it('writes after a restart what was waiting before it, and then forgets it', async () => {
+it('writes pending records after a restart, and then discards them', async () => {
   const till = await tillWith(full, new ClusterFailure('unavailable', 'the till has closed', 'closed'))
   recordLater(till, entry, 20)
   await vi.waitFor(

@@ -9,14 +9,14 @@ export interface RecordsLater extends Uses<'auditLog' | 'log'> {
 }
 
 /**
- * Writes an audit record in the background, for actions that must also work while the cluster is full or has no quorum.
- * A record that has to wait is kept on disk, so that it outlasts a restart.
+ * Writes an audit record in the background, for actions that must also work while the cluster is full or has no quorum. A
+ * pending record is kept on disk, so that it survives a restart.
  */
 export function recordLater(terminal: RecordsLater, entry: AuditLogEntry, againMs = 2_000): void {
   void record(terminal, newId(), entry, againMs)
 }
 
-/** Takes up the records that an earlier run has left waiting. */
+/** Resumes writing the records left pending by an earlier run. */
 export async function recordWhatWaits(terminal: RecordsLater): Promise<void> {
   const { waitingRecords } = terminal
   for (const operationId of await waitingRecords.ids()) {

@@ -20,6 +20,6 @@ it.each([
     new ClusterFailure('refused', 'request is too large'),
     { code: 'CLUSTER_REFUSED', data: { why: 'not-accepted' } },
   ],
-])('tells what the cluster meant, and never a lost quorum where etcd said no: %s', (failure, refusal) => {
+])('reports the cluster’s actual error, never a lost quorum when etcd rejected the request: %s', (failure, refusal) => {
   expect(refusalOf(failure)).toMatchObject(refusal)
 })

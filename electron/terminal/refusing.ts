@@ -7,7 +7,7 @@ export function refusalOf(failure: ClusterFailure): Refusal {
   const because = { cause: failure }
   // A supervisor took the basket on this lease, or the basket expired.
   if (failure.reason === 'lease-not-found') return new Refusal('BASKET_CHANGED', {}, because)
-  // Even "no space" may come after the write was applied: what is unknown stays unknown.
+  // Even "no space" may be returned after the write was applied, so an unknown outcome must stay unknown.
   if (failure.kind === 'outcome-unknown')
     return new Refusal(
       'OUTCOME_UNKNOWN',
@@ -25,14 +25,14 @@ export function refusalOf(failure: ClusterFailure): Refusal {
   return new Refusal('CLUSTER_REFUSED', { why: mayNot ? 'not-allowed' : 'not-accepted' }, because)
 }
 
-/** Whether `error` says that a message may have been, or may still be, carried out. */
+/** Whether `error` means that a message may have been applied, or may still be. */
 export function isUnanswered(error: unknown): error is ClusterFailure {
   return error instanceof ClusterFailure && error.kind === 'outcome-unknown'
 }
 
 /**
- * Turns a cluster failure into `outcome-unknown`. Use it while a copy of an earlier try may still arrive: this try
- * changed nothing, but the earlier one still can.
+ * Turns a cluster failure into `outcome-unknown`. Use it while a copy of an earlier attempt may still arrive: this
+ * attempt changed nothing, but the earlier one still can.
  */
 export function unknownAfter(error: unknown): unknown {
   if (!(error instanceof ClusterFailure) || error.kind === 'outcome-unknown') return error

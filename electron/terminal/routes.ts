@@ -4,13 +4,13 @@ import type { SessionUser } from '#shared/users/session-contract'
 /** The user behind a call that writes, and who approved it. Managers and admins approve their own steps. */
 export interface Caller extends SessionUser {
   approvedBy: string | undefined
-  /** A cashier who works alone has approved her own step, with this reason. */
+  /** The reason given by a cashier who works alone and has approved their own step. */
   aloneBecause?: string | undefined
 }
 
 /**
- * A method for each procedure of a domain. It is like that of `Service`, but may return at once, and gets two more
- * arguments: a signal that aborts when the page leaves, and a way to learn who asks.
+ * A method for each procedure of a domain. Like a `Service` method, but it may return synchronously and takes two more
+ * arguments: a signal that aborts when the page disconnects, and a way to identify the caller.
  */
 export type DomainRoutes<D extends Domain, By = Caller> = {
   [Name in ProcedureName<D>]: Service<D, Name, By>[Name] extends (
@@ -23,5 +23,5 @@ export type DomainRoutes<D extends Domain, By = Caller> = {
 }
 type RouteOutput<Said> = Said extends AsyncIterable<infer Item> ? AsyncIterable<Item> : Said
 
-/** The methods that serve these domains of the contract. The router passes each call on to the method of its name. */
+/** The methods that serve these domains of the contract. The router passes each call to the method of the same name. */
 export type Routes<Domains extends Domain> = { [D in Domains]: DomainRoutes<D> }

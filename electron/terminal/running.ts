@@ -12,7 +12,7 @@ export class Running {
     this.stops.push(stop)
   }
 
-  /** For a part that starts late, and that the earlier ones need until they are closed. */
+  /** For a part that starts late but must be closed last, because the earlier parts depend on it. */
   atLast(stop: () => void | Promise<void>): void {
     this.stops.unshift(stop)
   }

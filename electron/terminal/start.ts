@@ -19,7 +19,10 @@ type AddCapabilities<List, Kind, Has> = List extends readonly [
     : AddCapabilities<Rest, Kind, Has>
   : Has
 
-/** A terminal with the services and routes of its capabilities. It is an error's name if one stands too low. */
+/**
+ * A terminal with the services and routes of its capabilities. Resolves to an error name if a capability is listed before
+ * one it needs.
+ */
 export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = AddCapabilities<
   Flat<List>,
   Kind,
@@ -27,8 +30,8 @@ export type Started<List extends Floors, Kind extends TerminalKind, Base extends
 >
 
 /**
- * Starts the capabilities of a kind of terminal, floor by floor. A floor makes its services, settles what an earlier run
- * left open and begins its background jobs, before the next one starts.
+ * Starts the capabilities for a kind of terminal, one floor (layer) at a time. Each floor creates its services, settles
+ * work left open by an earlier run and starts its background jobs before the next floor starts.
  */
 export async function startCapabilities<
   List extends Floors,

@@ -5,7 +5,7 @@ import type { Replica } from '../data/replica'
 import { systemClock } from '../platform/clock'
 import { createStatusBoard } from './status'
 
-it('tells every screen what is found with a node', () => {
+it('reports a node’s findings to every screen', () => {
   const findings = [{ is: 'little-space', value: 0.96, limit: 0.95 }]
   const node = {
     name: 'node-1',
@@ -85,7 +85,7 @@ describe('on a full store', () => {
   it.each([
     [[true, true, false], 'full'],
     [[true, false, false], 'no-quorum'],
-  ])('with the nodes answering %j during an election, says %s', (answering, phase) => {
+  ])('with the nodes answering %j during an election, reports %s', (answering, phase) => {
     const { status, beat, quorumIs } = openBoard('T01')
     beat(full)
     beat(late)
@@ -93,7 +93,7 @@ describe('on a full store', () => {
     expect(status.current.phase).toBe(phase)
   })
 
-  it('keeps the time since which selling has stopped, whatever else stops it meanwhile', () => {
+  it('keeps the time at which selling stopped, even if the reason changes', () => {
     const { status, beat } = openBoard('T01')
     for (const failure of [full, late, full]) beat(failure)
     expect(status.current).toMatchObject({
@@ -111,7 +111,7 @@ describe('on a full store', () => {
     ['T02', full, false],
     ['T02', undefined, true],
   ])(
-    '%s calls the till with the nodes closed only if that could have stayed present',
+    '%s reports the till that runs the nodes as closed only if it could have kept its presence',
     (id, failure, isClosed) => {
       const { status, lose, beat } = openBoard(id)
       beat(failure)

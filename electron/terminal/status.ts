@@ -22,24 +22,30 @@ type Failing = Extract<Beat, { confirmed: false }>
 export interface StatusBoard {
   readonly feed: Feed<TerminalStatus, TerminalStatus>
   readonly current: TerminalStatus
-  /** Still coming up: what is being done, as a sentence. */
+  /** Reports the current startup activity, as a sentence. */
   starting(doing: Message): void
-  /** Its own nodes do not start, for this reason; somebody has to decide what is done. */
+  /** Reports why this terminal's own nodes failed to start. A user has to decide what to do. */
   notStarted(why: Message): void
-  /** No node admits this terminal; `nodes` has each node's reason. Without `nodes`, it was shut out and stays so. */
+  /**
+   * Reports that no node admits this terminal; `nodes` has each node's reason. Without `nodes`, its access was
+   * permanently revoked.
+   */
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
-  /** What the last trial of this terminal's own disk found. */
+  /** Reports the result of the latest check of this terminal's disk. */
   disk(fault: DiskPhase | undefined): void
   recovering(isUnderWay: boolean): void
   makingRoom(isUnderWay: boolean): void
   /**
-   * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
-   * If that window is closed without an answer, the till stays running in the background. The kiosk has no such question:
-   * it ends unless other tills sell through it, and never stays unseen.
+   * What the host should do after the last window is closed. A till that runs the nodes opens another window to ask for
+   * confirmation. If that window is closed without an answer, the till keeps running in the background. The kiosk never
+   * asks: it exits unless other tills sell through it, and never runs hidden.
    */
   afterLastWindow(isForAudience?: boolean): 'end' | 'ask' | 'stay'
-  /** For a host that can keep its last window open: puts the question to that window, if one is due. @returns whether it did */
+  /**
+   * For a host that can keep its last window open: shows the confirmation prompt in that window, if one is needed.
+   * @returns whether it did
+   */
   askBeforeClosing(): boolean
   stayOpen(): void
   newerVersion(version: string | undefined): void
@@ -68,7 +74,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   const stops: (() => void)[] = []
   /** The last beat, if it failed, and the number of failures in a row. */
   let failing: (Failing & { times: number }) | undefined
-  /** The beat that found the store full, until one is confirmed or refused for another reason. */
+  /** The heartbeat that found the store full. Kept until a heartbeat is confirmed or refused for another reason. */
   let full: typeof failing
   let differing: readonly Ahead[] = []
   let hasSaved = false
@@ -81,7 +87,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   /** The other running tills; undefined unless this one runs their nodes. */
   let sellingByUs = (): string[] | undefined => undefined
 
-  /** When selling stopped, if it has not resumed since. The reason may have changed meanwhile. */
+  /** When selling stopped, if it has not resumed. The reason may have changed since. */
   let stoppedAt: string | undefined
   const begin = (phase: TerminalPhase): string => {
     const now = new Date(clock.now()).toISOString()
@@ -170,7 +176,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           if (touched.presences.size > 0) {
             const own = { terminalId, nowMs: clock.now() }
             const { presences } = replica.state
-            // Heartbeats that are loaded anew, as after a take-over, may be old ones of a dead till.
+            // Reloaded heartbeats, as after a failover, may be stale ones from a dead till.
             differing = touched.anew ? [] : differencesAfter(differing, touched.presences, presences, own)
             set({
               clockDeviations: deviationsOf(differing, presences.keys(), terminalId),
@@ -190,12 +196,12 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         const syncedAt = new Date(clock.now() - (clock.monotonic() - ownBeatSeenAt)).toISOString()
         const silent = health.nodes.filter(({ status }) => status?.answers === false).length
         const nodes = health.nodes.flatMap(nodeOf)
-        // The end of an election would not let a full store sell.
+        // If the store is full, selling would not resume after the election anyway.
         const staysFull = full && nodes.filter(({ answers }) => answers).length >= majorityOf(nodes.length)
         const ofNodes = staysFull ? 'full' : phaseOf(health.quorum, failing, silent, stale)
         const ofCluster = isShutOut ? 'kept-out' : ofNodes
         const isFresh = ofCluster === 'selling' || ofCluster === 'electing'
-        // A full disk also stops the nodes on it, so it comes first. A recovery needs a cluster that takes writes.
+        // A full disk also stops the nodes on it, so it takes priority. Recovery needs a cluster that accepts writes.
         const waits = isRecovering && (isFresh || ofCluster === 'stale')
         const phase = diskFault ?? (waits ? 'recovering' : ofCluster)
         const confirmMs = confirmations.nowMs
@@ -213,7 +219,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       }
       stops.push(
         health.onChange(() => {
-          // A write that failed without a quorum says nothing once the quorum is back. The next write decides.
+          // A write that failed for lack of quorum is irrelevant once quorum is back. The next write determines the
+          // status.
           if (health.quorum === 'lost') wasLost = true
           else if (wasLost && health.quorum === 'there') {
             wasLost = false
@@ -233,7 +240,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
 
 type TerminalPhase = TerminalStatus['phase']
 
-/** What a till can do now, the worst first. */
+/** The till's current phase, checking the worst conditions first. */
 function phaseOf(
   quorum: HealthWatch['quorum'],
   failing: (Failing & { times: number }) | undefined,
@@ -244,13 +251,13 @@ function phaseOf(
   if (failing?.failure.reason === 'no-space') return 'full'
   if (failing?.failure.reason === 'corrupt') return 'corrupt'
   if (failing?.failure.kind === 'refused') return 'refused'
-  // Each lost answer may be due to one dead node. The other nodes take the next write.
+  // Each lost response may be due to one dead node. The other nodes will handle the next write.
   if (quorum === 'electing' || (failing && failing.times <= Math.max(1, silent))) return 'electing'
   if (failing) return 'no-quorum'
   return stale ? 'stale' : 'selling'
 }
 
-/** Leaves out a node that has no vote or cannot be asked from here: selling does not depend on its answer. */
+/** Omits a node that is non-voting or cannot be queried from here, since selling does not depend on it. */
 function nodeOf({ name, endpoint, votes, status, findings }: MonitoredNode): TerminalStatus['nodes'] {
   if (endpoint === undefined || !status || !votes) return []
   if (!status.answers) return [{ name, endpoint, answers: false, leader: false, problem: status.problem }]
@@ -260,7 +267,7 @@ function nodeOf({ name, endpoint, votes, status, findings }: MonitoredNode): Ter
 
 /**
  * The terminal that runs the nodes, according to the heartbeats. If it has signed off, the last known one.
- * @param takesBeats whether a running terminal can stay present; on a full store it cannot
+ * @param takesBeats whether a running terminal can maintain its presence, which it cannot on a full store
  */
 function nodesAtAfter(
   before: TerminalStatus['nodesAt'],
@@ -268,7 +275,7 @@ function nodesAtAfter(
   takesBeats: boolean,
 ): TerminalStatus['nodesAt'] {
   for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
-  // A till that goes on without its nodes has handed them to its node agent.
+  // A till that is still running without its nodes has handed them over to its node agent.
   return before && !presences.has(before.terminalId)
     ? { ...before, isClosed: before.isClosed || takesBeats }
     : undefined

@@ -1,4 +1,4 @@
-/** What a command can ask of the application that runs on its data folder. */
+/** The requests that a CLI command can send to the application running on its data folder. */
 export interface TillOrders {
   /** @returns the code */
   invite(wanted: { by: string; address: string; keepsData: boolean }): Promise<string>

@@ -2,7 +2,7 @@ import { keyspace, type StoredTerminal } from '../data/keyspace'
 import type { Actor } from './audit-log'
 import { type RecordChange, type EditOptions, editRecord, found } from './edit-record'
 
-/** Edits the permanent record of a till. @throws Refusal `NOT_FOUND`, and as `editRecord` does */
+/** Edits a till's permanent record. @throws Refusal `NOT_FOUND`, and those of `editRecord` */
 export function editTill(
   options: EditOptions,
   by: Actor,

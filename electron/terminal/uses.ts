@@ -4,7 +4,7 @@ import type { Clock } from '../platform/clock'
 import type { Log } from '../platform/logging/log'
 import type { AuditLog } from './audit-log'
 
-/** What an enrolled terminal hands to its services. */
+/** The parts that an enrolled terminal passes to its services. */
 export interface TerminalParts {
   terminalId: string
   connection: Connection

@@ -4,12 +4,12 @@ import { agoMs, venueClockMs } from './venue-clock'
 const minuteMs = 60_000
 const noon = Date.parse('2031-05-01T12:00:00.000Z')
 const at = (minutes: number) => new Date(noon + minutes * minuteMs).toISOString()
-/** Terminals whose clocks show so many minutes after noon. */
+/** Terminals whose clocks show the given number of minutes after noon. */
 const showing = (clocks: Record<string, number>) =>
   new Map(Object.entries(clocks).map(([id, minutes]) => [id, { clock: at(minutes), beat: 1 }]))
 
-describe('houseClockMs', () => {
-  it('is the middle one of the clocks, and of two the one that is behind', () => {
+describe('venueClockMs', () => {
+  it('is the median of the clocks, or the earlier of two', () => {
     expect(venueClockMs(showing({ T01: 0, T02: 180, T03: 1 }), 0)).toBe(noon + minuteMs)
     expect(venueClockMs(showing({ T01: 5, T02: 0 }), 0)).toBe(noon)
     expect(venueClockMs(new Map(), noon)).toBe(noon)
@@ -20,14 +20,14 @@ describe('agoMs', () => {
   const presences = showing({ T01: 0, T02: 0, T03: -180 })
   const own = { terminalId: 'T01', nowMs: noon }
 
-  it('goes by the clock that wrote the instant, whatever this one shows', () => {
+  it('uses the clock that wrote the timestamp, regardless of the local clock', () => {
     expect(agoMs({ terminalId: 'T01' }, at(-20), presences, own)).toBe(20 * minuteMs)
     expect(agoMs({ terminalId: 'T03' }, at(-185), presences, own)).toBe(5 * minuteMs)
     const off = { terminalId: 'T03', nowMs: noon - 180 * minuteMs }
     expect(agoMs({ terminalId: 'T01' }, at(-20), presences, off)).toBe(20 * minuteMs)
   })
 
-  it('goes by the terminal of the step, where another one wrote it', () => {
+  it('uses the step’s terminal if a different terminal wrote the timestamp', () => {
     const step = {
       operationId: 'o',
       action: 'collected',
@@ -39,7 +39,7 @@ describe('agoMs', () => {
     expect(agoMs({ terminalId: 'T01', steps: [step] }, step.at, presences, own)).toBe(10 * minuteMs)
   })
 
-  it('goes by the clock of the venue where that terminal is gone', () => {
+  it('falls back to the venue’s clock if that terminal is not running', () => {
     const off = { terminalId: 'T03', nowMs: noon - 180 * minuteMs }
     expect(agoMs({ terminalId: 'T09' }, at(-20), presences, off)).toBe(20 * minuteMs)
   })

@@ -33,8 +33,8 @@ export function agoMs(
 }
 
 /**
- * The earliest time among this terminal's clock and the last heartbeats of all live terminals. Anything that ended
- * before it has ended for everybody, so a wrong clock can make an expiry late, but never early.
+ * The earliest time among this terminal's clock and the last heartbeats of all live terminals. Any deadline before it has
+ * passed on every clock, so a wrong clock can make an expiry late, but never early.
  */
 export function slowestClockMs(presences: ReplicaState['presences'], nowMs: number): number {
   let slowest = nowMs

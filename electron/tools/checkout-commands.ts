@@ -1,6 +1,6 @@
 import { type CliCommands, installedCommands } from '../hosts/cli/run'
 
-/** A checkout has two more commands than an installed package. They serve developers and need the sources. */
+/** A checkout has two more commands than an installed package. They are for developers and need the source code. */
 export const checkoutCommands: CliCommands = {
   ...installedCommands,
   bench: {

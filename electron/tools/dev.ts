@@ -10,13 +10,13 @@ import { accessOn } from '../application/web/serving/access'
 const project = join(import.meta.dirname, '..', '..')
 const flags = process.argv.slice(2)
 
-/** Starts the till from its sources. It keeps its address from start to start. */
+/** Starts the till from source. Its address stays the same across restarts. */
 async function startTill(): Promise<URL> {
   const ofNode = flags.filter(flag => flag.startsWith('--inspect'))
   const own = flags.filter(flag => !ofNode.includes(flag))
   const usual = ['--headless', '--nodes', '1', '--data-dir', join(project, 'out', 'dev-till')]
   const script = [...ofNode, 'electron/host.ts', ...usual, ...(own.length > 0 ? own : ['--demo'])]
-  // A restart signs everybody out, which a changed word is not worth.
+  // A restart signs everyone out, so do not restart for wording changes.
   const watch = [
     'node_modules/tsx/dist/cli.mjs',
     'watch',
@@ -37,7 +37,7 @@ async function startTill(): Promise<URL> {
   )
 }
 
-/** Passes the page's connection on to the till, and proves to the page that this server belongs to that till. */
+/** Proxies the page's connection to the till, and proves to the page that this server belongs to that till. */
 const inFrontOf = ({ origin, port, searchParams }: URL): Plugin => ({
   name: 'in-front-of-a-till',
   config: () => ({

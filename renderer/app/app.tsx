@@ -23,21 +23,21 @@ import { Connecting, WrongAddress } from './plain-pages'
 import { Shell } from './shell'
 import { StartingScreen } from './starting-screen'
 
-/** Needed once in the life of a venue. */
+/** Only needed when a venue is first set up. */
 const FirstStartScreen = loadedLater(
   'FirstStartScreen',
   () => import('../features/settings/first-start/first-start-screen'),
   Nothing,
 )
 
-/** Seldom needed, and it pulls in the forms of the cluster's screens. */
+/** Rarely needed, and it pulls in the forms from the cluster screens. */
 const KeptOutScreen = loadedLater(
   'KeptOutScreen',
   () => import('../features/tills/kept-out/kept-out-screen'),
   Nothing,
 )
 
-/** Needed even more seldom. */
+/** Needed even more rarely. */
 const RescueScreen = loadedLater(
   'RescueScreen',
   () => import('../features/backups/rescue/rescue-screen'),
@@ -66,21 +66,21 @@ const ClosingQuestion = loadedLater('ClosingQuestion', () => import('./closing/c
 
 const SavedPacks = loadedLater('SavedPacks', () => import('../features/packs/saved-packs'), Nothing)
 
-/** Stands over whichever screen the till shows while it is without its cluster. */
+/** Overlays the current screen while the till's cluster is unavailable. */
 function WhileDown() {
   const topology = useComputers(state => state.topology)
   const station = useStation()
   return useTerminal(state => isDown(state.status, topology)) && !station && <SavedPacks />
 }
 
-/** A page in a training shows nothing before its mark has loaded. */
+/** In training mode, render nothing until the training indicator has loaded. */
 const TrainingFrame = loadedLater(
   'TrainingFrame',
   () => import('../features/training/training-frame'),
   Nothing,
 )
 
-/** The page: the shell with its screens, or a screen that comes before them, such as sign-in. */
+/** The root component. Renders the shell with its screens, or a screen that precedes them, such as sign-in. */
 export function App() {
   const page = hasAccess() ? <Gate /> : <WrongAddress why="noKey" />
   return (
@@ -102,7 +102,7 @@ function useStation() {
   return useDeclared('stations').find(({ path }) => path === address)
 }
 
-/** Chooses what to show from the state of the connection, the terminal and the session. */
+/** Chooses what to show based on the connection, terminal and session state. */
 function Gate() {
   const isForeign = useConnection(state => state.status === 'connecting' && state.isForeign)
   const session = useSession()
@@ -131,7 +131,7 @@ function Gate() {
         {question}
       </>
     )
-  // Here it stands alone, so that no field of the sign-in takes the focus.
+  // Render only the prompt here, so that no sign-in field steals the focus.
   if (question) return question
   return (
     <>

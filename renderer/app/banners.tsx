@@ -28,7 +28,7 @@ const PackHint = trainingId
   ? Nothing
   : loadedLater('PackHint', () => import('../features/packs/saved-packs'), Nothing)
 
-/** Shows the worst current problem under the top bar, if there is one. The other problems follow from it. */
+/** Shows the most serious current problem, if any, under the top bar. Any other problems are consequences of it. */
 export function Banners() {
   const state = useClusterState()
   const standstill = useStandstill()
@@ -65,10 +65,10 @@ export function Banners() {
   }
 }
 
-/** Only admins are told about smaller clock errors. */
+/** Smaller clock errors are shown only to admins. */
 const wrongClockMs = 2 * 60_000
 
-/** Warns that this till's clock is or may be wrong: its cashier is the first who can fix it. */
+/** Warns that this till's clock is or may be wrong, since its cashier is best placed to fix it. */
 function Clocks({ deviations: all }: { deviations: TerminalStatus['clockDeviations'] }) {
   const deviations = all.filter(({ aheadMs }) => Math.abs(aheadMs) >= wrongClockMs)
   const ownId = useTerminal(state => state.welcome?.terminalId)
@@ -89,7 +89,10 @@ function Clocks({ deviations: all }: { deviations: TerminalStatus['clockDeviatio
   )
 }
 
-/** A reload of the terminal's window reconnects at once: a blink is not worth a banner that moves the screen. */
+/**
+ * Reloading the window reconnects almost immediately, and such a brief outage does not justify a banner that shifts the
+ * layout.
+ */
 const blinkMs = 600
 
 function Disconnected({ since }: { since: number }) {
@@ -112,12 +115,13 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const text = appText.noQuorum
   const { answering: up, all } = answering(status)
-  // Where the computers are the cluster, they say themselves when too few are on, and know sooner who is back.
+  // When the venue's computers form the cluster, the topology already reports when too few are on, and detects sooner
+  // when one is back.
   const shared = useComputers(({ topology }) => (topology?.isShared ? topology : undefined))
   // Node health is polled less often than writes are tested, so failed nodes may still look healthy.
   const isShort = !shared && up < Math.max(1, majorityOf(all))
   const ownId = useTerminal(state => state.welcome?.terminalId)
-  // Only an admin can do something with the names and numbers of nodes.
+  // Node names and counts are only useful to an admin.
   const isAdmin = useUser()?.role === 'admin'
   const tooFew = isAdmin ? text.title(up, all) : text.unreachable
   const runner = status.nodesAt
@@ -170,7 +174,7 @@ function ShutOut({ since }: { since: string }) {
   )
 }
 
-/** A stop whose reason needs no details of the nodes. */
+/** A banner for outages that can be explained without node details. */
 function Stopped({
   why,
   status,

@@ -16,7 +16,7 @@ export function useClusterState(): ClusterState {
   return status ? { is: status.phase, status } : { is: 'unknown' }
 }
 
-/** How many nodes answer, of how many. */
+/** The number of responding nodes, and the total. */
 export function answering(status: TerminalStatus): { answering: number; all: number } {
   return { answering: status.nodes.filter(node => node.answers).length, all: status.nodes.length }
 }

@@ -11,7 +11,7 @@ export function showNote(sentence: string): void {
   hiding = setTimeout(() => useNote.setState({}, true), shownMs)
 }
 
-/** What the desktop application has to say without a dialog, such as where it saved a file. */
+/** A message from the desktop application that needs no dialog, such as where it saved a file. */
 export function DesktopNote() {
   const { sentence } = useNote()
   if (!sentence) return null

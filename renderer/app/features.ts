@@ -39,17 +39,17 @@ const offices: Feature = {
 
 const declared = import.meta.glob<Feature>('../features/*/index.ts', { eager: true, import: 'feature' })
 
-/** The declarations of all capabilities. A new folder under `features` joins them by itself. */
+/** The declarations of all capabilities. A new folder under `features` is picked up automatically. */
 export const features: readonly Feature[] = [offices, ...Object.values(declared)]
 
-/** The screens that a user may open, in the order of the navigation. */
+/** The screens that a user may open, in navigation order. */
 export function screensFor({ role, presenter }: SessionUser): readonly Screen[] {
   return inOrder(features.flatMap(({ screens = [] }) => screens)).filter(({ needs }) =>
     needs === 'organiser' ? presenter !== undefined : presenter === undefined && mayCall(needs, role),
   )
 }
 
-/** Begins to follow the feeds of a role. @returns the functions that stop them */
+/** Subscribes to the feeds for a role. @returns the unsubscribe functions */
 export const followFeeds = (role: Role): (() => void)[] =>
   features
     .flatMap(({ feeds = [] }) => feeds)

@@ -9,7 +9,7 @@ import { setTillSystem } from '../ui/text/till-system'
 
 const storageName = 'ticketcd.language-followed'
 
-/** Shows each user their own language, and the computer's to everybody who has not chosen one. */
+/** Applies each user's own language, falling back to the computer's language if they have not chosen one. */
 export function followLanguage(): void {
   useTerminal.subscribe(({ status, welcome }, before) => {
     setTillSystem(status?.system)
@@ -22,7 +22,7 @@ export function followLanguage(): void {
     if (session.status === 'unknown' || (session.status === 'signed-out' && session.why)) return
     const user = session.status === 'signed-in' ? session.user : undefined
     const wanted = knownLanguage(user?.language) ?? computerLanguage()
-    // Only a change is followed, so that a choice which could not be saved still lasts for this session.
+    // React only to changes, so that a choice that could not be saved still lasts for this session.
     const followed = `${user?.username} ${wanted}`
     if (sessionStorage.getItem(storageName) === followed) return
     sessionStorage.setItem(storageName, followed)
@@ -30,7 +30,7 @@ export function followLanguage(): void {
   })
 }
 
-/** Makes this the signed-in user's language at every till. */
+/** Sets the signed-in user's language on all tills. */
 export async function chooseLanguage(language: Language): Promise<void> {
   try {
     await terminal.session.setLanguage({ language })

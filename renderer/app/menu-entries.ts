@@ -5,7 +5,7 @@ import { signOut, useUser } from '../stores/session'
 import { isCallFailure } from '../transport'
 import { trainingId } from '../transport/training-memory'
 
-/** The declared entries that the user's menu has now. The palette offers the same. */
+/** The declared entries that currently appear in the user menu. The palette offers the same ones. */
 export function useMenuEntries(): MenuEntry[] {
   const role = useUser()?.role
   return (
@@ -20,7 +20,7 @@ export async function leave() {
   try {
     await signOut()
   } catch (failure) {
-    // The page has dropped the session either way; an unreachable terminal loses it with the connection.
+    // The page has dropped the session either way, and an unreachable terminal drops it when the connection closes.
     if (!isCallFailure(failure)) throw failure
   }
 }

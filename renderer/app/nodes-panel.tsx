@@ -9,7 +9,7 @@ import { clockTime } from '../ui/dates'
 import { appText, count } from '../ui/text'
 import type { ClusterState } from './cluster-state'
 
-/** Lists the nodes, and says how fresh this till's data is. */
+/** Lists the nodes, and shows how up to date this till's data is. */
 export function NodesPanel({ state }: { state: ClusterState }) {
   const text = appText.nodes
   const holders = holdersOf(useComputers(({ topology }) => topology))

@@ -1,7 +1,7 @@
 import { SideScreen } from '../declared/side-screen'
 import { adminText, clusterText, manageText } from '../ui/text/later'
 
-/* The screens that only gather the pages of several capabilities. */
+/* Screens that only group the pages of several capabilities. */
 
 export const ManageScreen = () => <SideScreen label={manageText.navigation} under="/manage" />
 export const ClusterScreen = () => <SideScreen label={clusterText.navigation} under="/cluster" />

@@ -13,7 +13,7 @@ export function WrongAddress({ why }: { why: 'noKey' | 'foreignKey' }) {
   )
 }
 
-/** The very first connection is being made. Shows nothing while that takes under 200 ms. */
+/** Shown during the initial connection, but only once that has taken 200 ms. */
 export function Connecting() {
   return (
     <div className="h-full animate-appear" role="status">

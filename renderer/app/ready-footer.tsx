@@ -8,7 +8,7 @@ const ReadyButton = loadedLater(
   Nothing,
 )
 
-/** Offers managers and admins the check whether the doors can open. */
+/** Offers managers and admins the readiness check before the doors open. */
 export function ReadyFooter() {
   if (!mayCall('manager', useUser()?.role)) return null
   return (

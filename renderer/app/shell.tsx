@@ -33,7 +33,7 @@ export function Shell({ user }: { user: SessionUser }) {
         {appText.skipToScreen}
       </button>
       <Slot name="top" />
-      {/* A strip may lie over the top bar, but not over what stands above that. */}
+      {/* A strip may overlap the top bar, but not the slot above it. */}
       <div className="relative shrink-0 print:hidden">
         <TopBar user={user} screens={screens} />
         <Banners />
@@ -70,7 +70,7 @@ export function Shell({ user }: { user: SessionUser }) {
   )
 }
 
-/** Stands beside every screen but the counter, which has the exercises under its list of events. */
+/** Shown beside every screen except the counter, which shows the exercises under its event list. */
 function ExerciseColumn() {
   const [isCounter] = useRoute('/counter/*?')
   if (isCounter) return null

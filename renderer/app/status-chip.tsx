@@ -35,7 +35,7 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
   disconnected: stopped,
 }
 
-/** Whether the till can sell, beside a dot for each node. Pressing it tells more. */
+/** Shows whether the till can sell, next to a dot for each node. Pressing it shows more details. */
 export function StatusChip() {
   const state = useClusterState()
   const topology = useComputers(known => known.topology)

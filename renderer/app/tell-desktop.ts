@@ -5,7 +5,7 @@ import { unsavedScreen } from '../ui/unsaved'
 import { showNote } from './desktop-note'
 import { useTheme } from './theme'
 
-/** Keeps the desktop's menus and dialogs in this page's language and theme, and tells it what to do before closing. */
+/** Keeps the desktop menus and dialogs in sync with this page's language and theme, and exposes a hook to run before closing. */
 export function tellDesktop(): void {
   const tell = () => window.ticketcd?.showsAs({ language, theme: useTheme.getState().theme })
   tell()

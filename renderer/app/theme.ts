@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 
-/** What a person chose; `system` follows the computer. */
+/** The user's choice. `system` follows the computer's setting. */
 export type Theme = 'light' | 'dark' | 'system'
 
 const storageName = 'ticketcd.theme'
@@ -9,11 +9,11 @@ const systemIsDark = window.matchMedia('(prefers-color-scheme: dark)')
 export const useTheme = create<{ theme: Theme }>(() => ({ theme: storedTheme() }))
 
 /**
- * Puts the chosen theme on the page, and keeps it there when the choice or the computer's own theme changes. Paper is
- * always light.
+ * Applies the chosen theme to the page, and updates it when the choice or the system theme changes. Printouts always use
+ * the light theme.
  */
 export function applyTheme(): void {
-  // Printing changes the computer's theme for the page, which must not bring the dark one back.
+  // Printing changes the system theme that the page sees, and this must not reapply the dark theme.
   let isPrinting = false
   const apply = () => {
     const { theme } = useTheme.getState()
@@ -30,7 +30,7 @@ export function applyTheme(): void {
   systemIsDark.addEventListener('change', apply)
 }
 
-/** Chooses a theme, for this computer. */
+/** Sets the theme for this computer. */
 export function chooseTheme(theme: Theme): void {
   localStorage.setItem(storageName, theme)
   useTheme.setState({ theme })

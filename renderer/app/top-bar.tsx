@@ -63,7 +63,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
   )
 }
 
-/** Opens the command palette. Where the navigation leaves little room, its words go first, and then its keys. */
+/** Opens the command palette. When space is tight, the label is hidden first and then the shortcut. */
 function FindOrDo() {
   return (
     <div className="@container flex min-w-8 grow justify-end">

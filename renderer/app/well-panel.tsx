@@ -4,7 +4,7 @@ import { clockTime } from '../ui/dates'
 import { appText } from '../ui/text'
 import type { ClusterState } from './cluster-state'
 
-/** The till's state, worded for sellers. */
+/** The till's state, in wording suitable for cashiers. */
 export function WellPanel({ state, isWarned }: { state: ClusterState; isWarned: boolean }) {
   const timeZone = useTimeZone()
   const syncedAt = 'status' in state ? state.status.syncedAt : undefined

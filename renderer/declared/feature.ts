@@ -9,9 +9,9 @@ import type { Overlay } from '../ui/overlay'
 import type { laterText } from '../ui/text/later'
 
 /**
- * What a capability adds to the page. Each has one such declaration, as `feature` in the `index.ts` of its folder, where
- * the page finds it. That file is in the first script, so it loads its components with `loadedLater`. The states for
- * the gallery stand beside it, in `gallery.ts`.
+ * Declares what a capability adds to the page. Each capability exports one as `feature` from the `index.ts` in its
+ * folder, where it is discovered automatically. That file is part of the initial bundle, so it loads its components with
+ * `loadedLater`. The gallery states are next to it, in `gallery.ts`.
  */
 export interface Feature {
   screens?: readonly Screen[]
@@ -27,21 +27,21 @@ export interface Feature {
   feeds?: readonly Feed[]
 }
 
-/** Things of one sort stand in the order of their places, whichever capability they belong to. */
+/** Items of the same kind are sorted by `place`, whichever capability they belong to. */
 interface OrderedContribution {
   place: number
 }
 
 type LazyTexts = typeof laterText
 
-/** The palette finds it by its name, and by the other words that people have for it. */
+/** An item that the palette can find by its name or synonyms. */
 interface Findable {
   also: keyof LazyTexts['otherWordsText']
 }
 
 interface ConditionalContribution extends OrderedContribution {
   needs: RequiredRole
-  /** A hook for a further condition. The component's code is not loaded before it holds. */
+  /** A hook for an extra condition. The component's code is not loaded until it returns true. */
   useIsShown?(): boolean
 }
 
@@ -51,16 +51,16 @@ export interface Screen extends OrderedContribution, Partial<Findable> {
   path: string
   name: string
   help: ManualPage
-  /** Paths below it that another page of the manual explains. */
+  /** Subpaths that are covered by a different page of the manual. */
   helpAt?: Record<string, ManualPage>
-  /** The navigation leaves it out. A key, a link or the palette opens it. */
+  /** Hidden from the navigation, and opened by a shortcut, a link or the palette instead. */
   isAside?: true
-  /** Promoters have their own screens, and no others. */
+  /** Promoters can only open their own screens. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType
 }
 
-/** A screen that has the whole window, its keys and the scanner. It needs neither the cluster nor a sign-in. */
+/** A screen that takes over the whole window, the keyboard and the scanner. It needs neither the cluster nor a sign-in. */
 export interface Station {
   path: string
   Component: ComponentType
@@ -71,9 +71,12 @@ export interface SidePage {
   /** The path after the `#`. A page with subpaths ends it with `/*?`. */
   path: string
   help: ManualPage
-  /** For a page without an entry: the address of the entry that is marked while it is open. */
+  /** For a page without a navigation entry, the path of the entry to highlight while it is open. */
   partOf?: string
-  /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
+  /**
+   * A page without a navigation entry is reached only through links. It takes precedence over a page whose path pattern
+   * also matches it.
+   */
   entry?: OrderedContribution &
     Findable & {
       group: keyof LazyTexts['manageText']['groups']
@@ -85,49 +88,52 @@ export interface SidePage {
 
 export type SettingsPageName = keyof LazyTexts['settingsText']['pages']
 
-/** A card on one of the pages of the settings. `also` names it in the page's address. */
+/** A card on one of the settings pages. `also` identifies it in the page's URL. */
 export interface SettingDeclaration extends OrderedContribution, Findable {
   page: SettingsPageName
   needs: RequiredRole
-  /** The card's part of the catalogue. The palette finds the card by every label in it. */
+  /** The card's section of the catalogue. The palette finds the card by any label in it. */
   words(words: LazyTexts): { title: string }
-  /** Other words for single fields, by the key of their label. */
+  /** Synonyms for individual fields, by label key. */
   fieldWords?(words: LazyTexts): Record<string, string>
-  /** What this venue calls the thing, such as its fee. */
+  /** The venue's own name for the item, such as the name of its fee. */
   ownName?(): string | undefined
-  /** For a card that not every venue sees: whether the palette offers it. */
+  /** Whether the palette offers the card, if only some venues have it. */
   isOffered?(): boolean
   Component: ComponentType
 }
 
-/** Something that the palette begins, for those who may open the screen of its path. */
+/** An action that the palette offers to users who may open the screen at its path. */
 export interface FeatureAction extends Partial<Findable> {
   name(words: LazyTexts): string
   path: string
-  /** If it needs more than its screen does. */
+  /** Set this if the action needs a higher role than its screen. */
   needs?: RequiredRole
   /** Runs before the path opens. */
   prepare?(): void
 }
 
-/** A row on each performance's card on Tonight, and the page behind it. */
+/** A row on each performance's card in Front of house, and the page that it opens. */
 export interface EveningTopic extends OrderedContribution {
-  /** The end of its address; see `tonightPath`. */
+  /** The last part of its path. See `tonightPath`. */
   path: string
   name(words: LazyTexts): string
   help: ManualPage
   needs: RequiredRole
-  /** The page's key for what the summary asks. On the overview it opens the page of a performance where that is due. */
+  /**
+   * The page's shortcut for the action that the summary prompts for. On the overview, it opens the page for a performance
+   * where that action is due.
+   */
   keys?: `Alt+${string}`
-  /** After a cancellation, its page only leads to the guests. */
+  /** After a cancellation, the page only links to the affected customers. */
   endsWithCancellation?: boolean
-  /** An `EveningFigure`. It stands inside a link. */
+  /** An `EveningFigure`, rendered inside a link. */
   Summary: ComponentType<{ event: EventSummary }>
-  /** It stands in a column, below the performance's name and the names of the topics. */
+  /** Rendered in a column, below the performance name and the topic names. */
   Component: ComponentType<{ event: EventSummary }>
 }
 
-/** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, or before a sign-in. */
+/** Where a part is rendered: above or below the top bar, in a corner, on the counter or an order page, or before sign-in. */
 export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'order' | 'signed-out'
 
 export interface SlotContribution extends ConditionalContribution {
@@ -135,13 +141,13 @@ export interface SlotContribution extends ConditionalContribution {
   Component: ComponentType
 }
 
-/** An entry of the user's menu. */
+/** An entry in the user menu. */
 export interface MenuEntry extends ConditionalContribution {
-  /** A training hides the other entries: a password that is changed there would be the real one. */
+  /** Entries without this flag are hidden in training mode, where changing a password would change the real one. */
   alsoInTraining?: true
   label: string
   Icon: LucideIcon
-  /** The key that does the same. */
+  /** The equivalent keyboard shortcut. */
   keys?: string
   choose(user: SessionUser, navigate: (path: string) => void): void
 }
@@ -149,17 +155,17 @@ export interface MenuEntry extends ConditionalContribution {
 export interface Dialog {
   name: Overlay
   Component: ComponentType
-  /** The next keys are meant for it, so they wait until its code has loaded. */
+  /** Buffers keystrokes until its code has loaded, because they are meant for it. */
   keysWait?: true
-  /** It also opens while nobody is signed in. */
+  /** It can also be opened when no user is signed in. */
   isForAnybody?: true
 }
 
-/** A store that follows the terminal while somebody with this role is signed in. */
+/** A store that subscribes to the terminal while a user with this role is signed in. */
 export interface Feed {
   needs: RequiredRole
   notInTraining?: true
-  /** @returns a function that stops it */
+  /** @returns an unsubscribe function */
   follow(): () => void
 }
 

@@ -4,7 +4,7 @@ import type { Feature } from './feature'
 /** The declarations of all capabilities. The application provides them. */
 export const Features = createContext<readonly Feature[]>([])
 
-/** All things of one sort that the capabilities declare. */
+/** All items of one kind that the capabilities declare. */
 export function useDeclared<Sort extends keyof Feature>(sort: Sort) {
   const features = use(Features)
   type Thing = NonNullable<Feature[Sort]>[number]

@@ -9,8 +9,8 @@ import { useDeclared } from './features'
 type SideScreenEntry = NonNullable<SidePage['entry']> & { path: string }
 
 /**
- * A screen of the pages that capabilities have declared under a path: their names in groups at the left, one of them beside it. A
- * page with `data-whole-width` hides the names.
+ * A screen made up of the pages declared under a path, with grouped navigation on the left and the current page beside
+ * it. A page with `data-whole-width` hides the navigation.
  */
 export function SideScreen({ label, under }: { label: string; under: string }) {
   const own = useDeclared('pages').filter(({ path }) => path.startsWith(`${under}/`))

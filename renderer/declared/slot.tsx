@@ -4,7 +4,7 @@ import { useUser } from '../stores/session'
 import { inOrder, type SlotContribution, type SlotName } from './feature'
 import { useDeclared } from './features'
 
-/** The parts that capabilities have declared for a place. */
+/** Renders the parts that capabilities have declared for a slot. */
 export function Slot({ name }: { name: SlotName }) {
   const role = useUser()?.role
   const parts = inOrder(useDeclared('parts')).filter(

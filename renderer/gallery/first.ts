@@ -1,4 +1,4 @@
-/** The first item of a feed that is wanted. */
+/** The first matching item of a feed. */
 export async function first<Item>(
   feed: Promise<AsyncIterable<Item>>,
   isWanted = (_: Item) => true,

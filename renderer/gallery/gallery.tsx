@@ -14,7 +14,7 @@ const choices = {
   language: [...languages, 'long'],
 }
 
-/** One state at a time. The choice stands in the address, so it survives a reload and can be sent to somebody. */
+/** Shows one state at a time. The selection is stored in the URL, so it survives a reload and can be shared. */
 function Gallery() {
   const [chosen, setChosen] = useState(() => {
     const asked = new URLSearchParams(location.search)

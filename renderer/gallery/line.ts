@@ -6,7 +6,10 @@ import type { TransportConnection } from '../transport/line'
 
 const procedures = contract as unknown as Record<string, Record<string, AnyContractProcedure>>
 
-/** A line without a terminal behind it. The contract checks each answer, so a recording that is out of date fails loudly. */
+/**
+ * A fake connection with no terminal behind it. Each response is validated against the contract, so a stale recording
+ * fails loudly.
+ */
 export function lineOf(answers: Record<string, unknown>): TransportConnection {
   async function call([domain = '', name = '']: readonly string[], input: unknown) {
     const known = answers[`${domain}.${name}`]

@@ -4,9 +4,10 @@ import { markOf } from '#shared/drawers/shift'
 import { first } from './first'
 
 /**
- * An evening of two trays: the first is handed over, counted 20 short and closed, while the second is in the till.
- * @param sell sells something for cash
- * @returns the answers of the screen Drawer while the first tray waits to be counted
+ * Records an evening with two trays: the first is handed over, counted 20 short and closed, while the second is in the
+ * till.
+ * @param sell makes a cash sale
+ * @returns the responses for the Cash drawer screen while the first tray is waiting to be counted
  */
 export async function recordDrawers(till: TerminalClient, sell: () => Promise<unknown>) {
   const { drawers } = till
@@ -33,7 +34,7 @@ export async function recordDrawers(till: TerminalClient, sell: () => Promise<un
   }
 }
 
-/** What the pages of the day and of the accountant read, once the reports have caught up with this Z report. */
+/** Records the data for the daily and accounting pages, once the reports have caught up with this Z report. */
 export async function recordDay(till: TerminalClient, closed: { shift: { day: string }; revision: number }) {
   const { day } = closed.shift
   await first(till.reports.state(), state => state.phase === 'live' && state.revision >= closed.revision)

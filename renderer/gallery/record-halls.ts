@@ -7,7 +7,7 @@ import { first } from './first'
 
 export const recordedLayout = { hallId: 'market-hall', layoutId: 'usual' }
 
-/** Takes the first row out of the demo's hall in a second version, and moves a performance to it. */
+/** Creates a second version of the demo hall without its first row, and moves a performance to it. */
 export async function recordHalls(till: TerminalClient, eventId: string) {
   const { halls, moves } = till
   const editor = { hallId: recordedLayout.hallId, editorId: 'gallery' }

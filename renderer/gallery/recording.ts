@@ -5,10 +5,10 @@ import { first } from './first'
 import { recordDay, recordDrawers } from './record-drawers'
 import { recordHalls } from './record-halls'
 
-/** A Thursday morning. The recording is made at this time, and the gallery's clock stands a little later. */
+/** The time of the recording, a Thursday morning. The gallery's clock is set slightly later. */
 export const recordedAt = '2026-03-12T09:00:00.000Z'
 
-/** What a real till of the demo venue answered. `npm run gallery:record` writes it to recorded.json. */
+/** The responses of a real till in the demo venue. `npm run gallery:record` writes them to recorded.json. */
 export type Recording = Awaited<ReturnType<typeof record>>
 
 const snapshot = async <Item extends { kind: string }>(feed: Promise<AsyncIterable<Item>>) =>
@@ -66,7 +66,7 @@ export async function record(till: TerminalClient) {
   const seated = await inventoryOf('The Salt Road')
   const { eventId } = seated.value.event
   const reports = await reportsOf(till, eventId)
-  // Last, because they sell more, and move the recorded event to another plan.
+  // These run last, because they make more sales and move the recorded event to another plan.
   const drawers = await recordDrawers(till, sell)
   const day = await recordDay(till, drawers['drawers.closing'])
   await till.selling.release({ basketId: basket.basketId })
@@ -113,10 +113,10 @@ async function ofCluster(till: TerminalClient) {
   }
 }
 
-/** Enough to fill a table, and a week of hours. */
+/** Enough rows to fill a table and to cover a week by hour. */
 const rowsKept = 90
 
-/** Every report of the last 28 days. Those that need an event are about this one. */
+/** Every report for the last 28 days. Reports that need an event use this one. */
 async function reportsOf(till: TerminalClient, eventId: string) {
   const ofEvent = ['seats', 'seats-packed', 'pace', 'settlement']
   const ofRun: ReportName[] = ['run-dates', 'run-zones', 'run-prices', 'run-weekdays', 'run-seats']

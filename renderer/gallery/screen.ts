@@ -16,7 +16,7 @@ const { seated, standing, basket, answers } = recording
 const nowMs = Date.parse(answers['readiness.look'].at)
 Date.now = () => nowMs
 for (const storage of [sessionStorage, localStorage]) storage.clear()
-// The recording is of the demo, but most states show a screen as every venue has it.
+// The recording comes from the demo, but most states should look like a normal venue, so hide the demo bar.
 sessionStorage.setItem('ticketcd.demonstration-bar', 'hidden')
 if (state.role !== 'nobody') sessionStorage.setItem('ticketcd.session', 'gallery')
 if (state.hasBasket)
@@ -36,7 +36,7 @@ const path = state.path
 history.replaceState(null, '', `#${path}`)
 connectBy(async () => lineOf(answersIn(state)))
 
-/** Slower than a scanner, whose keys the page would take for a code. */
+/** Slow enough that the page does not mistake the keys for a scanned code. */
 const nextKey = () => new Promise(resolve => setTimeout(resolve, 80))
 
 async function paste(text: string | undefined) {
@@ -77,7 +77,7 @@ async function press(keys: string[], code: string | undefined) {
   document.documentElement.dataset.keys = 'pressed'
 }
 
-/** A guest who has touched the page keeps its language. */
+/** Mark the kiosk as touched, so that it keeps the chosen language. */
 async function openAudience(guest: Partial<KioskState>) {
   const { useVisit, useWindow } = await import('../features/audience/state/visit')
   useWindow.setState({ language: knownLanguage(asked.get('language')) ?? 'en' })

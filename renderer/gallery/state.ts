@@ -4,13 +4,16 @@ import type { Role } from '#shared/users/roles'
 import type { KioskState } from '../features/audience/state/visit'
 import type { Recording } from './recording'
 
-/** One state of one screen: the recording, with what is different. */
+/** One state of one screen: the recording plus overrides. */
 export interface GalleryState {
-  /** The screen's address. `:seated` and `:standing` are the recorded events, `:order` and `:shift` its order and shift. */
+  /**
+   * The screen's path. `:seated` and `:standing` are the recorded events; `:order` and `:shift` are the recorded order
+   * and shift.
+   */
   path: string
-  /** Shows the audience's page in place of the staff's, with this guest at it. */
+  /** Shows the kiosk instead of the staff UI, with this customer using it. */
   guest?(recording: Recording): Partial<KioskState>
-  /** Who is signed in; an admin unless told. */
+  /** The signed-in role. Defaults to admin. */
   role?: Role | 'nobody'
   /** The till has the recorded basket of three seats. */
   hasBasket?: true
@@ -18,15 +21,15 @@ export interface GalleryState {
   change?(recording: Recording): unknown
   /** Replaces these names wherever they occur. */
   names?: Record<string, string>
-  /** Further answers and refusals, by procedure. */
+  /** Additional responses and refusals, by procedure. */
   answers?: Record<string, object | Refusal>
-  /** What the tab has in its session storage. */
+  /** The initial contents of session storage. */
   remembers?: Record<string, string>
-  /** What the computer has in its local storage. */
+  /** The initial contents of local storage. */
   keeps?: Record<string, string>
-  /** Pasted into the screen's first text box, or into a screen that takes files. */
+  /** Text to paste into the screen's first text box, or into a screen that accepts files. */
   pastes?: string
-  /** Pressed once the screen is there. */
+  /** Keys to press once the screen has rendered. */
   keys?: string[]
   /** A code that a scanner sends after those keys. */
   scans?: string

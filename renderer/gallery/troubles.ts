@@ -6,10 +6,10 @@ import type { GalleryState } from './state'
 
 export const refused = new Refusal('NO_QUORUM', {})
 
-/** An answer that does not come. */
+/** A response that never arrives. */
 export const unanswered = new Promise<never>(() => {})
 
-/** Two of the three nodes are silent. */
+/** Two of the three nodes are unreachable. */
 export function loseQuorum({ answers }: Recording): void {
   const status = answers['system.status'].value
   const health = answers['cluster.health']

@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 
-/** Which tool of the basket is open. */
+/** The basket tool that is open. */
 export type BasketTool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall' | 'goods' | 'donation' | 'house'
 
 export const useBasketTool = create<{ tool: BasketTool | undefined }>(() => ({ tool: undefined }))
 
-/** These tools add what is sold beside tickets, also to an empty basket. */
+/** These tools add non-ticket items, and work even with an empty basket. */
 export const addsGoods = (tool: BasketTool | undefined): boolean => tool === 'goods' || tool === 'donation'

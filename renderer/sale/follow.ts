@@ -22,7 +22,7 @@ import { isTillInUse, type TillState } from './till-store'
 
 type OrderViewClient = Pick<TerminalClient['orders'], 'view'>
 
-/** Keeps a till in sync with the terminal's baskets, venues and orders. @returns a function that stops it */
+/** Keeps a till in sync with the terminal's baskets, inventories and orders. @returns a function that unsubscribes */
 export const followTerminal = (till: TillController, { orders, selling }: TerminalClient): (() => void) =>
   allOf([
     ...followLastSale(till, orders),
@@ -84,7 +84,7 @@ function followLastSale({ useTill, useExchange, undoing }: TillController, order
     const now = lastSaleNow(lastSale, order)
     if (JSON.stringify(now) !== JSON.stringify(lastSale)) useTill.setState({ lastSale: now })
   }
-  /** Once the cashier has refunded an undone sale at the card terminal, nothing may ask her to do so again. */
+  /** Once an undone sale has been refunded at the card terminal, the cashier must not be prompted to refund it again. */
   const dropRefundedCards = (order: Order) => {
     const { undo } = useTill.getState()
     if (undo?.orderId !== order.orderId || hasValidTickets(order) || dueBackMinor(order) > 0) return
@@ -112,7 +112,7 @@ function followLastSale({ useTill, useExchange, undoing }: TillController, order
       useTill.setState({ lastSale: undefined })
       undoing.goOn()
     }),
-    // The next cashier must not read “Give back” and pay it a second time.
+    // Clear the refund prompt when the user changes, so that the next cashier does not pay it out again.
     useSession.subscribe((now, before) => {
       const isSame =
         now.status === 'signed-in' &&
@@ -122,7 +122,7 @@ function followLastSale({ useTill, useExchange, undoing }: TillController, order
       undoing.dismiss()
       useExchange.setState({ done: undefined, stopped: undefined })
     }),
-    // Money that was taken on an order's page is a newer sale too, and its change must show.
+    // A payment taken on an order's page also counts as a newer sale, and its change must be shown.
     useTill.subscribe((now, before) => {
       if (now.undo && now.lastSale && !before.lastSale) undoing.dismiss()
     }),
@@ -165,7 +165,7 @@ function followExchange({ useTill, useExchange, exchanging, places }: TillContro
   ]
 }
 
-/** Calls `show` with the order whose id is in `store`, now and at each change, while a user is signed in. */
+/** Calls `show` with the order whose id is in `store`, initially and on every change, while a user is signed in. */
 function followOrder<State>(
   orders: OrderViewClient,
   store: StoreApi<State>,

@@ -27,8 +27,8 @@ import type { TillMemory } from './till-store'
 import { createTillStore } from './till-store'
 
 /**
- * Creates a till: one customer's basket, with payment, exchange and undo. It renders nothing, and follows no feed until
- * it is passed to `followTerminal`.
+ * Creates a till: one customer's basket, with payment, exchange and undo. It renders nothing, and subscribes to no feeds
+ * until it is passed to `followTerminal`.
  * @param memory preserves the till across a page reload; each till needs its own
  */
 export function createTill({ selling, baskets, orders, cardTerminal }: TerminalClient, memory: TillMemory) {
@@ -98,7 +98,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     repricing: createRepricing(parts),
     /** The basket that this till opened, from the terminal's feed. */
     currentBasket: basket,
-    /** What this customer takes, and what it costs. */
+    /** The current customer's items and totals. */
     currentBill: () =>
       inExchange(billOf(basket(), till.getState().picks, pricing()), exchangeInForce(exchanges.getState())),
     /** Resumes the operations that a page reload interrupted. */

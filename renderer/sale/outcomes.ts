@@ -6,10 +6,10 @@ import { isCertain } from '../transport/failures'
 import { untilAnswered, type RetryOptions } from '../transport/until-answered'
 import { whyUnanswered } from '../ui/text/failures'
 
-/** The progress of the queries about a call whose answer was lost. */
+/** The polling progress for a call whose response was lost. */
 export interface RetryStatus {
   tries: number
-  /** Epoch milliseconds; absent while a query is under way. */
+  /** Epoch milliseconds; undefined while a query is in flight. */
   nextTryAt?: number | undefined
   /** Why the last query failed, if waiting alone will not help. */
   why?: string | undefined
@@ -27,18 +27,18 @@ export interface TrackedCall<Answer> {
 
 export type CallOutcome<Answer> = { answer: Answer; wasLost: boolean } | { refused: unknown }
 
-/** How a step on an order ended. `refused` says why it was not carried out, where the terminal said so. */
+/** The outcome of a step on an order. `refused` is the reason it failed, if the terminal gave one. */
 export type StepEnd = { how: 'done'; order: Order; wasLost: boolean } | { how: 'not-done'; refused?: unknown }
 
-/** Whether a step was refused because its cash has no tray to go into. */
+/** Whether a step was refused because there is no open shift for its cash. */
 export const lacksShift = (end: StepEnd | undefined): boolean =>
   end?.how === 'not-done' && isRefusal(end.refused, 'NO_SHIFT')
 
 interface OutcomesOptions extends Pick<RetryOptions, 'now' | 'wait'> {
   orders: Pick<TerminalClient['orders'], 'settleStep'>
-  /** This window shows a step's outcome. So the terminal's own notice of it, which follows a restart, is one too many. */
+  /** Called when this window shows a step's outcome, which makes the terminal's own notice after a restart redundant. */
   onShown?(operationId: string): void
-  /** Called after each step that was carried out. */
+  /** Called after each successful step. */
   onStep?(order: Order, operationId: string): void
 }
 
@@ -77,7 +77,7 @@ export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesO
   const of = <Answer>(call: TrackedCall<Answer>) =>
     follow(call).finally(() => calls.setState(({ [call.id]: _ended, ...others }) => others, true))
 
-  /** @param isShownLater the outcome's screen may not be open, so the caller says with `shown` when it is */
+  /** @param isShownLater the outcome's screen may not be open yet, so the caller calls `shown` once it is */
   async function ofStep(
     { orderId, operationId }: StepId,
     send?: () => Promise<Order>,

@@ -11,7 +11,7 @@ const { notify, useNotice } = await import('./page-till')
 const be = (phase: TerminalStatus['phase']) => useTerminal.setState({ status: { phase } as TerminalStatus })
 
 it.each([false, true])(
-  'ends the notice of a stop with the stop, without a counter on the screen (of a hold: %s)',
+  'clears an outage notice when selling resumes, even with the counter closed (from a hold: %s)',
   stopsEnter => {
     useConnection.setState({ status: 'connected' })
     be('selling')

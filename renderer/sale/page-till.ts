@@ -12,16 +12,14 @@ import { type LastSale, lastSaleOf } from './payment/sale'
 import { type Bill, billOf, type Pricing } from './rules/bill'
 import { notHeld } from './rules/notices'
 
-/**
- * The till of this window. The counter and the orders' page share it, because one cashier serves one customer on both.
- */
+/** This window's till. The counter and the order pages share it, because a cashier serves the same customer on both. */
 export const pageTill = createTill(terminal, sessionStorage)
 
 export const { useTill, useExchange, useNotice, useApprovalRequest, currentBill, currentBasket } = pageTill
 export const { places, basketActs, quoting, repricing, payments, cardDevice, devicePayments } = pageTill
 export const { undoing, exchanging, outcomes, notify, askApproval, resumeTill } = pageTill
 
-// A notice of a stop ends with the stop, whichever screen is open then.
+// Clear the notice that selling is stopped once it resumes, whichever screen is open.
 onSellingAgain(() => {
   const { notice } = useNotice.getState()
   if (!notice?.isOfStop) return
@@ -52,8 +50,8 @@ export function useCurrentBasket(): DisplayedBasket | undefined {
 }
 
 /**
- * This page's last sale, else a sale that the terminal recovered at its restart. A recovered sale was paid, but nobody
- * saw its number.
+ * This page's last sale, or else a sale that the terminal recovered on restart. A recovered sale was paid, but its number
+ * was never shown.
  */
 export function useLastSale(): LastSale | undefined {
   const own = useTill(state => state.lastSale)
@@ -64,7 +62,7 @@ export function useLastSale(): LastSale | undefined {
   )
 }
 
-/** The progress of the queries about this sale or step, while its answer is lost. */
+/** The polling progress for this sale or step, while its outcome is unknown. */
 export function useAsking(id = ''): RetryStatus | undefined {
   const call = outcomes.calls(calls => calls[id])
   return call === 'sent' ? undefined : call

@@ -8,7 +8,7 @@ export interface ApprovalRequest {
   step: StepName
   /** The order that the step changes or creates. */
   about: string
-  /** How an exchange gives money back, if not as it was paid. */
+  /** An exchange's refund method, if it differs from the original payment method. */
   backBy?: PaymentMethod | undefined
   /** Sends the request again with the approval, or without one if a manager is now signed in. */
   go(approval: string | undefined): void

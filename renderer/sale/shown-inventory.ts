@@ -14,7 +14,7 @@ function currentInventory() {
   return state.status === 'shown' ? state.inventory : undefined
 }
 
-/** The till's queries about the venue on the screen. */
+/** The till's queries about the displayed event's inventory. */
 export const shownInventory: Pick<
   PlacesOptions & PaymentsOptions,
   'nearest' | 'areFewLeft' | 'elsewhere' | 'ticketTypes' | 'timeZone'

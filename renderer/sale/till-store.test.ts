@@ -18,7 +18,7 @@ const attempt: PaymentAttempt = {
 }
 
 describe('createTillStore', () => {
-  it('finds its basket and its picks again after a reload', () => {
+  it('restores its basket and picks after a reload', () => {
     const memory = memoryStorage()
     createTillStore(memory).setState({ basketId: 'basket', orderId: 'order', picks: [picked(2)] })
     expect(createTillStore(memory).getState()).toEqual({
@@ -29,7 +29,7 @@ describe('createTillStore', () => {
     })
   })
 
-  it('checks after a reload what became of a sale that was being paid', () => {
+  it('checks the outcome of a sale in progress after a reload', () => {
     const memory = memoryStorage()
     createTillStore(memory).setState({ sale: { step: 'paying', attempt } })
     expect(createTillStore(memory).getState().sale).toEqual({
@@ -38,13 +38,13 @@ describe('createTillStore', () => {
     })
   })
 
-  it('still asks for the money to be given back after a reload', () => {
+  it('still prompts for the refund after a reload', () => {
     const memory = memoryStorage()
     createTillStore(memory).setState({ sale: { step: 'not-sold', attempt } })
     expect(createTillStore(memory).getState().sale).toEqual({ step: 'not-sold', attempt })
   })
 
-  it.each(['{"picks":[{"count":-1}]}', 'not json', '{}'])('starts empty from a memory of %j', text => {
+  it.each(['{"picks":[{"count":-1}]}', 'not json', '{}'])('starts empty when the stored value is %j', text => {
     const memory = memoryStorage()
     memory.setItem('ticketcd.till', text)
     expect(createTillStore(memory).getState()).toEqual(emptyTill)
@@ -52,7 +52,7 @@ describe('createTillStore', () => {
 })
 
 describe('saleIds', () => {
-  it('draws the ids of a sale once', () => {
+  it('generates a sale’s ids only once', () => {
     const till = createTillStore(memoryStorage())
     const ids = saleIds(till)
     expect(saleIds(till)).toEqual(ids)
@@ -62,7 +62,7 @@ describe('saleIds', () => {
 
 describe('stillAsked', () => {
   const place = { eventId: 'suites', areaId: 'stalls', slot: 9 }
-  it('waits for the answer and then for the basket to say the same', () => {
+  it('waits for the response, and then for the basket to reflect it', () => {
     const hold = { ...place, doing: 'hold' as const }
     expect(stillAsked([{ ...hold, answered: false }], [heldSeat(9)])).toHaveLength(1)
     expect(stillAsked([{ ...hold, answered: true }], [])).toHaveLength(1)

@@ -27,7 +27,7 @@ export interface TillState {
   picks: readonly PickedTickets[]
   goods: readonly GoodsItem[]
   asked: readonly PlaceRequest[]
-  /** Holds, drops and releases that have no answer yet: the sum is not certain meanwhile. */
+  /** The number of holds, drops and releases in flight. The total is uncertain until they complete. */
   underWay: number
   sale: CurrentSale
   lastSale: LastSale | undefined
@@ -35,7 +35,7 @@ export interface TillState {
   vouchers: readonly string[]
   /** The order's buyer; a walk-up sale needs none. */
   buyer: { username: string; name: string; accessNeeds?: string | undefined } | undefined
-  /** The language of this customer's tickets, unless it is the venue's. */
+  /** The language of this customer's tickets, if it differs from the venue's. */
   language: Language | undefined
   /** Set if the customer pays now, and the tickets are collected later. */
   collector: Collector | undefined
@@ -59,7 +59,7 @@ export const emptyTill: TillState = {
   undo: undefined,
 }
 
-/** What survives a reload of the page. */
+/** The state that survives a page reload. */
 const remembered = z.object({
   basketId: id.optional(),
   orderId: id.optional(),
@@ -82,8 +82,8 @@ export type TillMemory = Pick<Storage, 'getItem' | 'setItem'>
 const storageName = 'ticketcd.till'
 
 /**
- * Creates a till store that writes every change to `memory` synchronously, so a sale is stored before its message is
- * sent. After a reload, a sale that was being paid is treated as a lost answer.
+ * Creates a till store that writes every change to `memory` synchronously, so a sale is stored before its request is
+ * sent. After a reload, a sale that was being paid is treated as having lost its response.
  */
 export function createTillStore(memory: TillMemory) {
   const store = create<TillState>(() => recall(memory))
@@ -169,7 +169,7 @@ export function saleIds(till: TillStore): { basketId: string; orderId: string } 
   return { basketId, orderId }
 }
 
-/** The requests in `asked` that are unanswered, or that the basket's feed does not show yet. */
+/** The requests in `asked` that are still in flight, or that the basket's feed does not show yet. */
 export function stillAsked(asked: readonly PlaceRequest[], lines: readonly TicketLine[]): PlaceRequest[] {
   return asked.filter(request => {
     const held = lines.some(line => isSamePlace(line, request))
@@ -195,7 +195,10 @@ export const nextCustomer = {
   collector: undefined,
 }
 
-/** Reads `name` from `memory`. Drops a value that this version cannot parse: the terminal settles its own orders. */
+/**
+ * Reads `name` from `memory`. A value that this version cannot parse is dropped, which is safe because the terminal
+ * settles its own orders.
+ */
 export function recalled<S extends z.ZodType>(
   memory: TillMemory,
   name: string,

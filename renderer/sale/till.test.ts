@@ -12,7 +12,7 @@ function tillWithOneTicket() {
   return { ...till, next, calls }
 }
 
-it('sells at one till while another one of the same page asks about a lost answer', async () => {
+it('sells at one till while another till on the same page checks a lost response', async () => {
   const [lost, other] = [tillWithOneTicket(), tillWithOneTicket()]
   void lost.payments.pay(100_00)
   await (await lost.next('sellAtOnce')).refuse(new Disconnected(true))

@@ -3,12 +3,12 @@ import { between, framing, kept, panned, toPlan, toScreen, wholeVenue, zoomed } 
 
 const plan = { bounds: { left: -10, right: 10, top: -4, bottom: 6 }, pitch: 1 }
 
-describe('wholeHouse', () => {
+describe('wholeVenue', () => {
   it.each([
     { width: 664, height: 466 },
     { width: 300, height: 900 },
     { width: 3_200, height: 1_900 },
-  ])('fits every seat into $width × $height, in the middle', size => {
+  ])('fits and centres every seat in $width × $height', size => {
     const camera = wholeVenue(plan, size)
     const first = toScreen(camera, -10.5, -4.5)
     const last = toScreen(camera, 10.5, 6.5)
@@ -19,14 +19,14 @@ describe('wholeHouse', () => {
     expect((first.x + last.x) / 2).toBeCloseTo(size.width / 2)
   })
 
-  it('keeps room below the venue where it is asked for', () => {
+  it('leaves room below the plan when requested', () => {
     const size = { width: 900, height: 300 }
     expect(toScreen(wholeVenue(plan, size, 50), 0, 6.5).y).toBeLessThanOrEqual(250)
   })
 })
 
 describe('toPlan', () => {
-  it('finds the place again that toScreen put there', () => {
+  it('is the inverse of toScreen', () => {
     const camera = wholeVenue(plan, { width: 664, height: 466 })
     const { x, y } = toScreen(camera, 3.25, -1.5)
     expect(toPlan(camera, x, y).x).toBeCloseTo(3.25)
@@ -38,33 +38,33 @@ describe('moving the camera', () => {
   const size = { width: 664, height: 466 }
   const home = wholeVenue(plan, size)
 
-  it('keeps the point under the pointer where it is while zooming', () => {
+  it('keeps the point under the pointer fixed while zooming', () => {
     const at = toPlan(home, 100, 80)
     const near = toPlan(zoomed(home, 3, 100, 80), 100, 80)
     expect(near.x).toBeCloseTo(at.x)
     expect(near.y).toBeCloseTo(at.y)
   })
 
-  it('moves the plan with the hand', () => {
+  it('moves the plan with the drag', () => {
     const before = toScreen(home, 0, 0)
     const after = toScreen(panned(home, 30, -12), 0, 0)
     expect([after.x - before.x, after.y - before.y]).toEqual([expect.closeTo(30), expect.closeTo(-12)])
   })
 
-  it('never shows more than the whole venue, nor less than helps', () => {
+  it('clamps the zoom between the whole plan and the maximum pitch', () => {
     expect(kept(plan, zoomed(home, 0.2, 0, 0), home, size)).toEqual(home)
     const far = kept(plan, zoomed(home, 1_000, 0, 0), home, size)
     expect(far.scale * plan.pitch).toBe(60)
   })
 
-  it('does not lose the venue when it is pushed away', () => {
+  it('keeps the plan in view when it is dragged away', () => {
     const near = zoomed(home, 2, size.width / 2, size.height / 2)
     const pushed = kept(plan, panned(near, 10_000, -10_000), home, size)
     expect(toPlan(pushed, 0, 0).x).toBeCloseTo(toPlan(home, 0, 0).x)
     expect(toPlan(pushed, size.width, size.height).y).toBeCloseTo(toPlan(home, size.width, size.height).y)
   })
 
-  it('frames a section in the middle, as large as it fits', () => {
+  it('centres a section at the largest size that fits', () => {
     const camera = framing(plan, { left: 2, right: 9, top: 1, bottom: 5 }, size)
     const first = toScreen(camera, 2, 1)
     const last = toScreen(camera, 9, 5)
@@ -73,7 +73,7 @@ describe('moving the camera', () => {
     expect(last.y).toBeLessThan(size.height)
   })
 
-  it('goes from one place to another and arrives', () => {
+  it('interpolates between two cameras and ends at the target', () => {
     const goal = framing(plan, { left: 2, right: 9, top: 1, bottom: 5 }, size)
     expect(between(home, goal, 0, size).left).toBeCloseTo(home.left)
     const end = between(home, goal, 1, size)

@@ -1,6 +1,6 @@
 import type { BoundingBox, SeatPlan } from '../seat-plan/plan'
 
-/** How the plan lies on the screen: a point `(x, y)` of the plan is at `((x - left) * scale, (y - top) * scale)` px. */
+/** Maps the plan to the screen: a point `(x, y)` on the plan is drawn at `((x - left) * scale, (y - top) * scale)` px. */
 export interface Camera {
   scale: number
   left: number
@@ -12,16 +12,16 @@ export interface Size {
   height: number
 }
 
-/** Room for row letters at the sides, and for half a seat all round; CSS pixels. */
+/** Room for row letters at the sides and for half a seat all round, in CSS pixels. */
 const margin = { side: 30, top: 6, bottom: 10 }
-/** The largest useful pitch (CSS pixels between seat centres) when fitting a venue or section. */
+/** The largest useful pitch (CSS pixels between seat centres) when fitting a plan or section. */
 const largestPitch = 44
-/** The pitch at maximum zoom, large enough for a finger. It applies even to a venue that fits on the screen. */
+/** The pitch at maximum zoom, large enough for a finger. It applies even to a plan that fits on the screen. */
 const nearestPitch = 60
 /** The margin around a section that is zoomed to, in CSS pixels. */
 const frameMargin = 36
 
-/** The whole venue in the middle of `size`, with `bottomRoom` (CSS pixels) kept free below it. */
+/** Fits and centres the whole plan in `size`, leaving `bottomRoom` (CSS pixels) below it. */
 export function wholeVenue(plan: Pick<SeatPlan, 'bounds' | 'pitch'>, size: Size, bottomRoom = 0): Camera {
   const bottomMargin = margin.bottom + bottomRoom
   const { bounds, pitch } = plan
@@ -62,7 +62,7 @@ export function zoomed(camera: Camera, factor: number, x: number, y: number): Ca
   return { scale, left: planX - x / scale, top: planY - y / scale }
 }
 
-/** `box` of the plan as large as it fits, in the middle of the screen. */
+/** Centres `box` on the screen at the largest size that fits. */
 export function framing(plan: Pick<SeatPlan, 'pitch'>, box: BoundingBox, size: Size): Camera {
   const width = box.right - box.left + plan.pitch
   const height = box.bottom - box.top + plan.pitch
@@ -78,19 +78,19 @@ export function centred(scale: number, x: number, y: number, size: Size): Camera
   return { scale, left: x - size.width / 2 / scale, top: y - size.height / 2 / scale }
 }
 
-/** Clamps `camera` between the whole venue (`home`) and the maximum zoom, and keeps the venue in sight. */
+/** Clamps `camera` between the whole plan (`home`) and the maximum zoom, and keeps the plan in view. */
 export function kept(plan: Pick<SeatPlan, 'bounds' | 'pitch'>, camera: Camera, home: Camera, size: Size): Camera {
   const nearest = Math.max(home.scale, nearestPitch / plan.pitch)
   const scale = Math.min(nearest, Math.max(home.scale, camera.scale))
   const middle = toPlan(camera, size.width / 2, size.height / 2)
   const homeMiddle = toPlan(home, size.width / 2, size.height / 2)
-  // At every scale, the view may include the margin around the whole venue.
+  // At every scale, the view may include the margin around the whole plan.
   const x = keptOn(middle.x, homeMiddle.x, size.width / home.scale, size.width / scale)
   const y = keptOn(middle.y, homeMiddle.y, size.height / home.scale, size.height / scale)
   return centred(scale, x, y, size)
 }
 
-/** Clamps the view's centre on one axis, so that the view stays inside the whole-house view. */
+/** Clamps the view's centre on one axis, so that the view stays within the fully zoomed-out view. */
 function keptOn(middle: number, home: number, whole: number, seen: number): number {
   const play = Math.max(0, (whole - seen) / 2)
   return Math.min(home + play, Math.max(home - play, middle))

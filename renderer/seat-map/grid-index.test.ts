@@ -18,7 +18,7 @@ const point = fc.record({
 })
 
 describe('gridIndexOf', () => {
-  it('finds the seat that a look at every seat finds', () => {
+  it('finds the same seat as a brute-force search', () => {
     fc.assert(
       fc.property(point, fc.double({ min: 0.1, max: 4, noNaN: true }), ({ x, y }, reach) => {
         const distanceTo = (index: number) => Math.hypot((plan.x[index] ?? 0) - x, (plan.y[index] ?? 0) - y)

@@ -1,10 +1,10 @@
 import type { BoundingBox, SeatPlan } from '../seat-plan/plan'
 
-/** Finds seats by place without looking at all of them. */
+/** A spatial index that finds seats by position without scanning them all. */
 export interface GridIndex {
-  /** The seat whose middle is nearest to a point and at most `reach` away, or undefined. */
+  /** The seat whose centre is nearest to a point and at most `reach` away, or undefined. */
   nearest(x: number, y: number, reach: number): number | undefined
-  /** Calls `visit` for every seat whose middle lies in `box`. */
+  /** Calls `visit` for every seat whose centre lies in `box`. */
   within(box: BoundingBox, visit: (index: number) => void): void
 }
 

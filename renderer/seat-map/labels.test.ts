@@ -17,7 +17,7 @@ const area = (...args: Parameters<typeof hallSection>) => ({
 })
 
 describe('labelsOf', () => {
-  it('names a row at both of its ends', () => {
+  it('labels a row at both ends', () => {
     const rows = labels([area({ sectionId: 'x', rows: [4], at: [0, 0] })]).filter(label => label.kind === 'row')
     expect(rows).toMatchObject([
       { kind: 'row', text: 'A', x: expect.closeTo(-1.2), y: 0 },
@@ -32,14 +32,14 @@ describe('labelsOf', () => {
     expect(rows.map(row => Math.round(row.x))).toEqual([-1, 4, 10])
   })
 
-  it('keeps a name off the first row where the venue is shown small', () => {
+  it('keeps a section name clear of the first row at small scales', () => {
     const plan = planOf([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })], [])
     const name = labelsOf(plan, gridIndexOf(plan), 5).find(label => label.kind === 'section')
     const [halfOfText, halfOfSeat] = [6, 2.5]
     expect(-(name?.y ?? 0) * 5).toBeGreaterThan(halfOfText + halfOfSeat)
   })
 
-  it('names a section’s level, and a table in its middle', () => {
+  it('labels a section’s tier, and labels a table at its centre', () => {
     const { areaId, section } = area({ sectionId: 'Box', rows: [2], at: [0, 0] })
     const rows = section.rows.map(row => ({
       ...row,
@@ -52,7 +52,7 @@ describe('labelsOf', () => {
     ])
   })
 
-  it('writes a section’s name above its first row, and leaves it out where nothing is free', () => {
+  it('puts a section’s name above its first row, or omits it if there is no room', () => {
     const name = (label: PlanLabel) => label.kind === 'section'
     const free = labels([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })])
     expect(free.filter(name)).toMatchObject([{ kind: 'section', text: 'x', x: 4, y: -1.5 }])

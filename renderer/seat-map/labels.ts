@@ -5,16 +5,16 @@ import { angleOf, type SeatPlan, type SeatPlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
 import { type PlanLabel, roomyPitch, sectionNames } from './section-names'
 
-/** From the last seat of a row to its letter, in pitches. */
+/** The distance from a row's last seat to its letter, in pitches. */
 const rowGap = 1.2
-/** The letters of two rows do not run into each other if the rows are this far apart, in CSS pixels. */
+/** The minimum row spacing at which row letters do not overlap, in CSS pixels. */
 const letterRoom = 9
-/** Rows that stand further apart than this, in pitches, get their letters no earlier. */
+/** The cap on row spacing, in pitches. Wider spacing does not make the letters appear at a lower zoom. */
 const widestRowStep = 1.3
 
 /**
- * The letters at both ends of every row, and the names of the sections where there is room for them.
- * @param homePitch the pitch in CSS pixels at which the whole venue is shown
+ * The letters at both ends of every row, and section names where there is room for them.
+ * @param homePitch the pitch in CSS pixels when the whole plan is shown
  */
 export function labelsOf(plan: SeatPlan, grid: GridIndex, homePitch = roomyPitch): PlanLabel[] {
   const rows = rowLabels(plan, grid)
@@ -56,7 +56,7 @@ function rowStepOf({ x, y, rows, pitch }: SeatPlan): number {
   )
 }
 
-/** The middle of a table, unless the table that is drawn there has a label of its own. */
+/** A table's centre, unless the table drawn there has its own label. */
 function onTable(plan: SeatPlan, { first, count }: SeatPlanRow): { x: number; y: number }[] {
   const seats = Array.from({ length: count }, (_, n) => ({
     x: plan.x[first + n] ?? 0,

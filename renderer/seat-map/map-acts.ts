@@ -5,11 +5,11 @@ import { outlineAt, type SectionOutline } from './outlines'
 import { meansSeats, pitchOf } from './scene'
 import type { ZoomActs } from './zoom-buttons'
 
-/** What keys do with the map on the screen, wherever the focus is. */
+/** The keyboard actions for the displayed map, available wherever the focus is. */
 export interface MapActs {
   zoomIn(): void
   zoomOut(): void
-  /** Cycles the zoom: the cursor's section, the cursor's seat, the whole venue. */
+  /** Cycles the zoom: the cursor's section, the cursor's seat, the whole plan. */
   nearer(): void
 }
 
@@ -17,7 +17,7 @@ export interface MapMoves extends MapActs, ZoomActs {
   /** Zooms in on a point of the plan until the seats there can be clicked. */
   nearerTo(x: number, y: number, isTouch: boolean): void
   toSection(section: SectionOutline): void
-  /** Brings a seat into sight, large enough to be seen. */
+  /** Brings a seat into view, zooming in far enough to make it visible. */
   reveal(seat: number): void
 }
 
@@ -26,7 +26,7 @@ export interface MapActsOptions {
   outlines: readonly SectionOutline[]
   view: MapViewport
   size: Size
-  /** The seat that the keyboard is on, or -1. */
+  /** The seat under the keyboard cursor, or -1. */
   cursor: number
 }
 
@@ -37,7 +37,7 @@ const seatPitch = { mouse: 32, touch: 44 }
 /** A seat closer to an edge than this, in pixels, is panned into view. */
 const edge = 24
 
-/** The camera moves for buttons, keys and clicks. */
+/** Camera actions for buttons, keys and clicks. */
 export function mapActs({ plan, outlines, view, size, cursor }: MapActsOptions): MapMoves {
   const placeOf = (seat: number) => ({ x: plan.x[seat] ?? 0, y: plan.y[seat] ?? 0 })
 

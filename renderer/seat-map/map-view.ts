@@ -5,9 +5,9 @@ import { between, type Camera, kept, panned, type Size, sameCamera, toPlan, zoom
 export interface MapFrame {
   plan: Pick<SeatPlan, 'bounds' | 'pitch'>
   size: Size
-  /** The whole venue. */
+  /** The view of the whole plan. */
   home: Camera
-  /** The furthest view, if that is further out than `home`. */
+  /** The most zoomed-out view, if it is wider than `home`. */
   widest?: Camera | undefined
 }
 
@@ -18,15 +18,15 @@ export interface MapFrame {
 export interface MapViewport {
   readonly camera: Camera
   readonly settled: Camera
-  /** The whole venue. */
+  /** The view of the whole plan. */
   readonly home: Camera
   readonly isHome: boolean
-  /** Sets a new venue or window size, and keeps the view's centre. */
+  /** Sets a new plan or window size, and keeps the view's centre. */
   frame(frame: MapFrame): void
   pan(dx: number, dy: number): void
-  /** @param x in pixels from the map's corner: the point that stays where it is */
+  /** @param x the fixed point of the zoom, in pixels from the map's corner */
   zoom(factor: number, x: number, y: number): void
-  /** Goes there in less than 150 ms, or at once when the system asks for less motion. */
+  /** Animates to `camera` in under 150 ms, or jumps there if the system prefers reduced motion. */
   goTo(camera: Camera): void
   onMove(listener: () => void): () => void
   onSettle(listener: () => void): () => void

@@ -9,7 +9,7 @@ import { startCapabilities } from '../../terminal/start'
 
 const services = join(import.meta.dirname, '../../services')
 
-it('starts a floor, lets it recover and begins its background jobs before the next, and leaves out what a training lacks', async () => {
+it('starts and recovers each floor and starts its background jobs before the next, and skips capabilities not used in training', async () => {
   const steps: string[] = []
   const noting = (name: string) => ({
     start: (_: Terminal) => ({ [name]: steps.push(`${name} starts`) }),
@@ -31,11 +31,11 @@ it('starts a floor, lets it recover and begins its background jobs before the ne
   )
 })
 
-it('has no file among the services that belongs to no capability', () => {
+it('has no service file that is outside a capability', () => {
   expect(readdirSync(services, { withFileTypes: true }).filter(entry => entry.isFile())).toEqual([])
 })
 
-it('lets only orders and selling name the key of an order', () => {
+it('lets only orders and selling reference an order’s key', () => {
   const naming = readdirSync(services, { recursive: true, encoding: 'utf8' })
     .filter(path => /(?<!\.test)\.ts$/.test(path))
     .filter(path => /\bkeyspace\.order\b/.test(readFileSync(join(services, path), 'utf8')))

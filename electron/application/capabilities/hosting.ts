@@ -17,7 +17,7 @@ type HostingTerminal = Terminal & { signing: SigningService }
 type Hosted = Unattended & { signing: SigningService; drawers: Drawers }
 type HostedStarter = (terminal: Terminal) => Promise<Hosted>
 
-/** The further terminals in the counter's process: the unattended one, and the demo's second cashier's. */
+/** The extra terminals in the counter's process: the unattended terminal and the demo's second cashier. */
 export const hosting = (start: HostedStarter) =>
   capability({
     start(host: HostingTerminal) {
@@ -39,9 +39,9 @@ export const hosting = (start: HostedStarter) =>
   })
 
 /**
- * Opens a terminal at its first use. One that was ever used opens at each start, to settle what it left open and to
+ * Opens a terminal on first use. A terminal that has been used before opens at every start, to settle pending work and
  * compare its journal with the cluster.
- * @returns a function that gives the terminal, or throws a ClusterFailure; the next call then tries again
+ * @returns a function that resolves to the terminal or throws a ClusterFailure, in which case the next call retries
  */
 function keepHosted(name: string, host: HostingTerminal, start: HostedStarter): () => Promise<Hosted> {
   const { signal, log } = host
@@ -76,7 +76,7 @@ function keepHosted(name: string, host: HostingTerminal, start: HostedStarter): 
   return hosted
 }
 
-/** It has no presence of its own: it runs whenever its host does, and no cashier can hand it a basket. */
+/** A hosted terminal has no presence key. It runs whenever its host does, and cashiers cannot hand it a basket. */
 async function enrolled(host: HostingTerminal, ownDir: string, running: Running): Promise<Terminal> {
   const { connection, replica, clock, signal, terminalId: hostedBy } = host
   await mkdir(ownDir, { recursive: true, mode: 0o700 })

@@ -59,8 +59,8 @@ const lowerFloors = [
 ] as const
 
 /**
- * Every capability of the core, in the order of its start. A capability uses those before it. The counter, a training,
- * the hosted terminals and the tests' terminals all start from this list.
+ * Every core capability, in start-up order. A capability depends only on those before it. The counter, training mode,
+ * hosted terminals and test terminals all start from this list.
  */
 export const floors = [
   ...lowerFloors,
@@ -80,7 +80,7 @@ export const floors = [
   [pickUpsCapability, packsCapability, seasonsCapability, importsCapability],
 ] as const
 
-/** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */
+/** The parts of capabilities that work before the cluster responds, keyed by the domain they serve. */
 export const openOfflineServices = async (till: DoorOptions) => ({ door: await openDoor(till) })
 export type OfflineServices = Awaited<ReturnType<typeof openOfflineServices>>
 
@@ -93,8 +93,8 @@ export interface CounterTerminal extends Terminal, OfflineServices {
   openSites: OpenSites
 }
 
-/** The counter, once it is up. */
+/** The counter's services, once started. */
 export type Services = Started<typeof floors, 'counter', CounterTerminal>
 
-/** What a training has of it. */
+/** The subset of services available in training mode. */
 export type TrainingServices = Started<typeof floors, 'training', Terminal>

@@ -14,7 +14,7 @@ type KioskProcedureName = keyof typeof contract.audience
 type KioskMethod = (input: unknown, signal: AbortSignal | undefined) => unknown
 type KioskCall = { input: unknown; context: RouterPage; signal: AbortSignal | undefined }
 
-/** The compiler asks for a method for each procedure. None gets a user: the visit knows its own customer. */
+/** The compiler requires a method for each procedure. None receives a user, because the visit tracks its own customer. */
 type KioskMethods = {
   [Own in KioskProcedureName]: DomainRoutes<'audience', never>[Own] extends (...given: infer Given) => infer Said
     ? (
@@ -27,7 +27,7 @@ type KioskMethods = {
     : never
 }
 
-/** A page asks for these by itself, so they do not show that somebody is there. */
+/** A page calls these automatically, so they do not count as user activity. */
 const unprompted: readonly string[] = [
   'purchases',
   'find',
@@ -40,7 +40,7 @@ const unprompted: readonly string[] = [
   'inbox',
 ] satisfies KioskProcedureName[]
 
-/** Passes each procedure on to the page's own visit. The loop cannot be typed name by name. */
+/** Forwards each procedure to the page's visit. The loop cannot be typed for each procedure individually. */
 export function audienceRoutes(
   base: Base,
   options: Pick<RouterOptions, 'services'>,
@@ -66,14 +66,14 @@ export function audienceRoutes(
   return Object.fromEntries(routes)
 }
 
-/** The pages of one device in the network. Their router has no other procedures than the audience's. */
+/** The pages of one device on the network. Their router exposes only the `audience` procedures. */
 export function audiencePages(services: Services, log: Log): (guest: Origin) => PageRouter {
   const options = { services: () => services }
   const router = { audience: audienceRoutes(createBase(options.services, log), options) }
   return guest => ({ router, openPage: () => openPage(() => {}, guest) })
 }
 
-/** A guest learns that a place is taken, but not by whom or what for. */
+/** A customer is told that a place is taken, but not by whom or why. */
 function discreet(error: unknown): unknown {
   const bare = ({ eventId, areaId, slot, placeLabel }: TakenPlace): TakenPlace => {
     return { eventId, areaId, slot, placeLabel, state: 'sale' }

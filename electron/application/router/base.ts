@@ -12,14 +12,14 @@ import type { Services } from '../capabilities'
 import type { RouterPage } from './page'
 import { isFeed } from './serve'
 
-/** The contract, ready to be implemented, with the user behind the page in each procedure's context. */
+/** The contract's implementer, which puts the page's user in each procedure's context. */
 export type Base = ImplementerInternalWithMiddlewares<
   typeof contract,
   RouterPage,
   RouterPage & { user: SessionUser | undefined }
 >
 
-/** One domain's procedures, implemented. Named, because the inferred type is too long for a declaration file. */
+/** The implemented procedures of one domain. The type is named because the inferred type is too long for a declaration file. */
 export type Implemented<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], RouterPage>
 
 /** The base of every procedure: checks the page's role and turns failures into the contract's errors. */
@@ -59,8 +59,8 @@ function denial(needs: RequiredRole, { guest }: RouterPage, user: SessionUser | 
 }
 
 /**
- * Passes `feed` on while the user is allowed to follow it. A page that reopens the feed learns why it ended. The feed's
- * errors become the contract's, as a procedure's do.
+ * Forwards `feed` for as long as the user is allowed to follow it. A page that reopens the feed is told why it ended.
+ * Feed errors are converted to contract errors, as for procedures.
  */
 async function* during(feed: AsyncIterable<unknown>, isAllowed: () => boolean): AsyncGenerator<unknown> {
   try {
@@ -73,7 +73,7 @@ async function* during(feed: AsyncIterable<unknown>, isAllowed: () => boolean): 
   }
 }
 
-/** The user behind a procedure that needs one: the middleware has let nobody else through. */
+/** The signed-in user, for a procedure that requires one. The middleware has already rejected anonymous callers. */
 export function signedIn(context: { user: SessionUser | undefined }): SessionUser {
   if (!context.user) throw new Refusal('NOT_SIGNED_IN', {})
   return context.user
@@ -89,7 +89,7 @@ export function signedInAs(
   return user
 }
 
-/** The one place where the application's own errors become the contract's. */
+/** The only place where application errors are converted to contract errors. */
 export function toOrpc(error: unknown, onBug: (error: unknown) => void = () => {}): unknown {
   if (error instanceof ClusterFailure) return toOrpc(refusalOf(error))
   if (isRefusal(error)) {

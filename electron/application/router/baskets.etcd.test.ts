@@ -50,7 +50,7 @@ async function firstIn<T, R>(feed: AsyncIterable<T>, found: (item: T) => R | und
   throw new Error('the feed ended')
 }
 
-it('carries a basket aside at one till and on to the other, until it is sold', async () => {
+it('parks a basket at one till and recalls it at the other, through to the sale', async () => {
   const [first, aside, second] = [newSale(), newId(), newSale()]
   await page(mira).selling.hold({ ...first, wanted: seats(0, 1) })
   await page(mira).baskets.extend({ basketId: first.basketId, newBasketId: newId() })

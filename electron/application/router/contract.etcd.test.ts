@@ -26,8 +26,8 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
   })
   afterEach(() => page.close())
 
-  it('answers by its shapes', async () => {
-    // The first admin was made a moment ago; the watch brings the news.
+  it('returns responses that match its schemas', async () => {
+    // The first admin has only just been created, so wait for the watch to deliver the change.
     await expect.poll(() => page.client.system.welcome()).toMatchObject({ terminalId: 'T01', empty: false })
     expect(await page.client.users.list()).toEqual([
       { username: 'ines', name: 'Ines Calder', role: 'admin', state: 'active' },
@@ -46,7 +46,7 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
       { username: 'a', name: 'A', role: 'cashier', password: 'x' },
       'password',
     ],
-  ])('refuses %s, and says where', async (_what, input, path) => {
+  ])('rejects %s and identifies the field', async (_what, input, path) => {
     const [error] = await safe(page.client.users.create({ operationId: newId(), ...input } as never))
     if (!isDefinedError(error) || error.code !== 'BAD_REQUEST') throw new Error(`not narrowed: ${error}`)
     expect(error.data.issues.map(issue => issue.path)).toEqual([path])
@@ -68,14 +68,14 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
     },
   )
 
-  it('tells one refusal from another, with its data', async () => {
+  it('distinguishes between refusals and includes their data', async () => {
     const price = { eventId: 'no-such', type: 'hall', priceType: 'adult', priceMinor: 1, seenMinor: 2 }
     const [error] = await safe(page.client.events.setPrice(price))
     if (!isDefinedError(error) || error.code !== 'NOT_FOUND') throw new Error(`not narrowed: ${error}`)
     expect(error.data).toEqual({ what: 'ticket type', id: 'hall' })
   })
 
-  it('feeds what changes, until the page lets go', async () => {
+  it('streams changes until the page unsubscribes', async () => {
     const feed = await page.client.system.status({})
     const first = await feed.next()
     expect(first.value).toMatchObject({ kind: 'snapshot', value: { phase: 'selling' } })
@@ -89,12 +89,12 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
     expect((await feed.next()).value).toMatchObject({ kind: 'snapshot', value: { events: [] } })
     const next = feed.next()
     abort.abort()
-    // In process, the call just ends. Over a wire, it rejects as aborted.
+    // In process, the call simply ends. Over a transport, it rejects with an abort error.
     expect(await next.catch(() => ({ done: true }))).toMatchObject({ done: true })
   })
 })
 
-describe.each(everyTransport.slice(1))('a page that goes away by %s', (_name, connect) => {
+describe.each(everyTransport.slice(1))('a page that disconnects by %s', (_name, connect) => {
   it('is signed out of the connection, and leaves no feed behind', async () => {
     const { client, wire } = await connect<TerminalClient>(terminal.app)
     const { token } = await client.session.signIn(admin)

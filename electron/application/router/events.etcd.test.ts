@@ -10,7 +10,7 @@ import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 
 const venue = venueForEachTest()
 
-it('lists what is over by the clock of the till, and says so with its orders', async () => {
+it('lists past events by the till’s clock, and marks their orders accordingly', async () => {
   let passedMs = 0
   const clock = { ...systemClock, now: () => Date.now() + passedMs }
   await using terminal = await startApp(venue.cluster, { namespace: venue.namespace, clock })
@@ -30,7 +30,7 @@ it('lists what is over by the clock of the till, and says so with its orders', a
   expect([await foundBy(name.toUpperCase()), await foundBy('Moby-Dick')]).toEqual([1, 0])
 })
 
-it('keeps a cancelled event for its guests, and finds their seats long after it', async () => {
+it('keeps a cancelled event for its customers, and finds their seats long afterwards', async () => {
   let passedMs = 0
   const clock = { ...systemClock, now: () => Date.now() + passedMs }
   await using terminal = await startApp(venue.cluster, { namespace: venue.namespace, clock })
@@ -48,7 +48,7 @@ it('keeps a cancelled event for its guests, and finds their seats long after it'
   expect((await page.orders.find({ of: { by: 'text', text: 'A 1' } })).rows).toMatchObject([{ orderId }])
 })
 
-it('keeps an event for the books whose tickets have all come back', { timeout: 60_000 }, async () => {
+it('keeps a fully refunded event for the accounts', { timeout: 60_000 }, async () => {
   await using terminal = await startApp(venue.cluster, { namespace: venue.namespace })
   const page = terminal.page()
   await page.session.setUp({ operationId: newId(), name: 'Ines', username: 'ines', password: 'lighthouse-7' })

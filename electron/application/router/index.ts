@@ -14,10 +14,10 @@ import { trainingRoutes } from './training'
 
 export type { Practice, StandstillService, Training } from './services'
 
-/** Everything a page may ask, implemented. */
+/** The implementation of every procedure that a page can call. */
 export function createRouter(options: RouterOptions): AppRouter {
   const base = createBase(options.services, options.log)
-  // These deal with a page's connection, or must answer while the terminal is not up.
+  // These routes manage a page's connection, or must respond before the terminal has started.
   const own = {
     system: systemRoutes(base, options),
     session: sessionRoutes(base, options),
@@ -30,5 +30,5 @@ export function createRouter(options: RouterOptions): AppRouter {
   return base.router(withCapabilities(own, { base, options }, () => running(options).routes))
 }
 
-/** Named, because the inferred type is too long for a declaration file. */
+/** The type is named because the inferred type is too long for a declaration file. */
 export type AppRouter = Router<typeof contract, RouterPage>

@@ -4,14 +4,14 @@ import type { Practice } from './services'
 
 /** One page's connection. Procedures get shallow copies of it, so they all share the same `session` object. */
 export interface RouterPage extends PageContext {
-  /** `practice` is set once the page has joined a training, and never unset. */
+  /** `practice` is set when the page joins a training session, and is never cleared. */
   readonly session: {
     token: string | undefined
     practice?: Practice
-    /** A manager has given her password during a standstill. */
+    /** Set when a manager enters their password while sales are stopped. */
     unlocked?: { username: string; until: number }
   }
-  /** Set by the host for a page of the audience. Nothing that a page sends changes it. */
+  /** Set by the host for a kiosk page. The page cannot change it. */
   readonly guest: Origin | undefined
   /** Aborts when the connection ends. */
   readonly closed: AbortSignal

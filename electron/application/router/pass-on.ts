@@ -25,10 +25,10 @@ type Builders = ByName<{ handler(serve: (call: ForwardedCall) => unknown): unkno
 type ForwardedMethods = ByName<(...given: unknown[]) => unknown>
 
 /**
- * Adds all other domains of the contract to the router's `own`. Each of their procedures is passed on to the method of its
- * name in a capability's routes. The loops cannot be typed name by name.
+ * Adds the contract's remaining domains to the router's `own`. Each procedure is forwarded to the method of the same name
+ * in a capability's routes. The loops cannot be typed for each procedure individually.
  *
- * @param routes the counter's; the compiler names a domain that no capability serves
+ * @param routes the counter's routes; the compiler reports any domain that no capability serves
  */
 export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
   ownRoutes: Own,
@@ -48,15 +48,15 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
           )
         }
         const methods = ((training?.routes ?? routes()) as ByName<ForwardedMethods>)[domain]
-        // A training has only the capabilities of a counter.
+        // Training mode has only the capabilities needed at the counter.
         if (!methods) throw new Refusal('FORBIDDEN', { needs: 'manager' })
         if (call.input?.eventId) await (training ?? running(options)).replica.open([call.input.eventId])
         const given = argumentsOf(call, procedure['~orpc'].meta, (training ?? running(options)).approvals)
         const pass = async () =>
           (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}
         return pass().catch(async failure => {
-          // A price or a plan shows only in its transaction that it needs a level. A venue that may rise by itself does
-          // so now.
+          // Only its transaction reveals that a price or plan needs a newer format version. If the venue can upgrade
+          // automatically, upgrade now.
           const mayRise = !training && needsNewerFormat(failure)
           if (mayRise && (await running(options).settings.raiseFor(signedIn(call.context), 'ownHalls')))
             return pass()
@@ -84,8 +84,8 @@ function argumentsOf(
 }
 
 /**
- * Who approves the step: the user, if their role is high enough, else the supervisor behind `input.approval`. The
- * service decides whether the step needs approval.
+ * Returns the step's approver: the user if their role is high enough, otherwise the supervisor who gave `input.approval`.
+ * The service decides whether the step needs approval.
  */
 function approverOf(
   user: SessionUser,

@@ -33,7 +33,7 @@ afterAll(async () => {
   await Promise.all([north[Symbol.asyncDispose](), south[Symbol.asyncDispose]()])
 })
 
-/** Each test has a cashier of its own. */
+/** Each test gets its own cashier. */
 let username: string
 let people = 0
 beforeEach(async () => {
@@ -73,8 +73,8 @@ async function records(subject: string): Promise<AuditRecord[]> {
     .filter(record => record.subject === keyspace.user.key(subject))
 }
 
-describe('somebody who is disabled', () => {
-  it('is told so at every till where they are signed in, within two seconds, and gets in nowhere', async () => {
+describe('a disabled user', () => {
+  it('is notified within two seconds at every till where they are signed in, and cannot sign in anywhere', async () => {
     const pages = await Promise.all([signedIn(north, username), signedIn(south, username)])
     const ends = pages.map(page => told(page))
     const asked = performance.now()
@@ -91,7 +91,7 @@ describe('somebody who is disabled', () => {
     }
   })
 
-  it('can be enabled again, and has to sign in anew', async () => {
+  it('can be re-enabled, and must then sign in again', async () => {
     const before = await signedIn(south, username)
     const end = told(before)
     await change(admin, username, mira, { state: 'disabled' })
@@ -103,7 +103,7 @@ describe('somebody who is disabled', () => {
 })
 
 describe('a role', () => {
-  it('row 5: a changed role holds at every till: what it does not allow any more ends, and is refused', async () => {
+  it('row 5: a role change applies at every till, ending and refusing anything that is no longer allowed', async () => {
     await change(admin, username, mira, { role: 'admin' })
     const page = await signedIn(south, username)
     const unreadable = (await page.keyspace.unreadable({}))[Symbol.asyncIterator]()
@@ -120,14 +120,14 @@ describe('a role', () => {
     expect(await next).toMatchObject({ done: true })
   })
 
-  it('of one’s own stays, so that the last admin does', async () => {
+  it('cannot be changed by its holder, so that the last admin remains', async () => {
     for (const wanted of [{ role: 'cashier' }, { state: 'disabled' }] as const)
       expect(await refusal(change(admin, 'ines', ines, wanted))).toBe('OWN_ACCOUNT')
     expect(await change(admin, 'ines', ines, { name: 'Inés Calder' })).toMatchObject({ name: 'Inés Calder' })
     await change(admin, 'ines', { ...ines, name: 'Inés Calder' }, { name: ines.name })
   })
 
-  it('is taken from one of two admins who disable or demote each other at the same moment, at two tills', async () => {
+  it('is removed from only one of two admins who concurrently disable or demote each other at two tills', async () => {
     await admin.users.create({
       operationId: newId(),
       username: 'jonas',
@@ -152,7 +152,7 @@ describe('a role', () => {
       const winner = answers.indexOf(undefined)
       const loser = 1 - winner
       expect(answers.filter(code => code === undefined)).toHaveLength(1)
-      // Refused by the cluster, or already by the loser's own till.
+      // Refused either by the cluster or, earlier, by the loser's own till.
       expect(['ACCOUNT_DISABLED', 'FORBIDDEN', 'NOT_SIGNED_IN']).toContain(answers[loser])
       const lost = sides[loser]
       const won = pages[winner]
@@ -165,10 +165,10 @@ describe('a role', () => {
 })
 
 describe('a change', () => {
-  it('is one step, however often it is asked for, and the audit trail says who changed what', async () => {
+  it('is idempotent, and the audit trail records who changed what', async () => {
     const step = { operationId: newId(), username, seen: mira, wanted: { ...mira, role: 'manager' as const } }
     await admin.users.change(step)
-    // Somebody has changed their mind meanwhile: the late copy changes nothing.
+    // The change has since been reverted, so the late duplicate has no effect.
     await change(admin, username, step.wanted, { role: 'cashier' })
     expect(await admin.users.change(step)).toMatchObject({ role: 'cashier' })
     const trail = (await records(username)).map(({ actor, action, detail }) => ({ actor, action, detail }))
@@ -188,7 +188,7 @@ describe('a change', () => {
     expect(JSON.stringify(trail)).not.toMatch(/argon2|Okafor/)
   })
 
-  it('keeps what somebody else changed meanwhile, and is refused where it would undo that', async () => {
+  it('preserves another user’s concurrent change, and is refused if it would overwrite it', async () => {
     await change(admin, username, mira, { name: 'Mira Okafor-Lynch' })
     expect(await change(admin, username, mira, { role: 'manager' })).toMatchObject({
       name: 'Mira Okafor-Lynch',
@@ -197,7 +197,7 @@ describe('a change', () => {
     expect(await refusal(change(admin, username, mira, { name: 'M. Okafor' }))).toBe('EDITED_MEANWHILE')
   })
 
-  it('is for those who work here, whatever their names', async () => {
+  it('applies to any existing member of staff, however unusual the username', async () => {
     expect(await refusal(change(admin, 'nobody', mira, { role: 'manager' }))).toBe('NOT_FOUND')
     const odd = { operationId: newId(), name: '‮Zoë: 🎭 %2F', role: 'cashier' as const, password }
     for (const name of ['user:ines', 'ines ', '%69nes', 'נועה/🎭', '../ines']) {
@@ -213,7 +213,7 @@ describe('a change', () => {
 })
 
 describe('a password', () => {
-  it('is changed by its owner, who has to know it, and ends every other session of theirs', async () => {
+  it('is changed by its owner using the current password, which ends all their other sessions', async () => {
     const [here, there] = await Promise.all([signedIn(north, username), signedIn(south, username)])
     const next = '  four words, and spaces  '
     const step = { operationId: newId(), present: password, password: next }
@@ -221,7 +221,7 @@ describe('a password', () => {
     expect(await refusal(here.session.changePassword({ ...step, password: '' }))).toBe('BAD_REQUEST')
     const end = told(there)
     await here.session.changePassword(step)
-    // The page retries, as after a lost answer.
+    // The page retries, as it would after a lost response.
     await here.session.changePassword(step)
     expect((await end).at(-1)).toEqual({ is: 'over', why: 'password-changed' })
     await here.approvals.approvers()
@@ -234,7 +234,7 @@ describe('a password', () => {
     ])
   })
 
-  it('is given anew by an admin, which ends the sessions of whoever had the old one', async () => {
+  it('is reset by an admin, which ends all sessions that used the old one', async () => {
     const end = told(await signedIn(south, username))
     const step = { operationId: newId(), username, seen: mira, wanted: mira, password: 'another one' }
     await admin.users.change(step)
@@ -247,7 +247,7 @@ describe('a password', () => {
 })
 
 describe('a PIN', () => {
-  it('is set with one’s password, or by an admin for somebody else, and good for nobody who is disabled', async () => {
+  it('is set with the user’s password or by an admin for another user, and is invalid for a disabled user', async () => {
     await change(admin, username, mira, { role: 'manager' })
     const manager = { ...mira, role: 'manager' as const }
     const own = await signedIn(south, username)
@@ -268,7 +268,7 @@ describe('a PIN', () => {
 
     await change(admin, username, manager, { state: 'disabled' })
     expect(await refusal(give('123456'))).toBe('FORBIDDEN')
-    // The list comes from the replica, which hears of the change a moment later.
+    // The list comes from the replica, which receives the change a moment later.
     await expect
       .poll(async () => (await admin.approvals.approvers()).map(one => one.username))
       .not.toContain(username)

@@ -9,7 +9,10 @@ import { type RouterOptions, running } from './services'
 import { isUnlocked } from './standstill'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
-  /** The last restore. It outlasts the terminal, whose `ended` status it keeps if that had to start again. */
+  /**
+   * The most recent restore, which outlives the terminal. If the terminal had to restart, `ended` is its previous status
+   * board.
+   */
   let begun: { restoreId: string | undefined; ended: StatusBoard | undefined } | undefined
 
   /** Rescue is unavailable while the nodes are starting or running. */
@@ -23,7 +26,7 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     options.startAgain()
     return {}
   }
-  /** Where nobody can sign in, anybody at the till may restore. */
+  /** When no one can sign in, anyone at the till may restore. */
   const restorer = async (context: RouterPage & { user: SessionUser | undefined }): Promise<Restorer> => {
     if (options.rescue()) return rescue()
     if (isUnlocked(context, options)) return options.standstill.restorer()

@@ -34,7 +34,7 @@ afterAll(() => running[Symbol.asyncDispose]())
 
 const callers = ['nobody', 'customer', 'cashier', 'manager'] as const
 
-/** Every procedure with everybody who may not call it. */
+/** Every procedure, paired with each caller who is not allowed to call it. */
 const forbidden = Object.entries(contract).flatMap(([domain, routes]) =>
   Object.entries(routes).flatMap(([name, procedure]) => {
     if (!isContractProcedure(procedure)) throw new Error(`${domain}.${name} is no procedure`)
@@ -53,16 +53,16 @@ const call = (page: TerminalClient | undefined, domain: string, name: string): P
   return routes[name]?.(undefined) ?? Promise.reject(new Error('no such procedure'))
 }
 
-it.each(forbidden)('$path refuses $who before it looks at anything else', async ({ domain, name, who }) => {
+it.each(forbidden)('$path refuses $who before any other check', async ({ domain, name, who }) => {
   const [error] = await safe(call(pages.get(who), domain, name))
   expect(error).toMatchObject({ code: who === 'nobody' ? 'NOT_SIGNED_IN' : 'FORBIDDEN' })
 })
 
-it('says for every procedure that changes something who may call it', () => {
+it('declares the allowed callers of every procedure that changes data', () => {
   expect(forbidden.length).toBeGreaterThan(30)
 })
 
-it('needs no sign-in only for the programme, the till’s state, signing in, the door, and a venue that has no users or no cluster', () => {
+it('allows anonymous access only to the programme, till status, sign-in, the door, and a venue with no users or no cluster', () => {
   const guarded = new Set(forbidden.map(({ path }) => path))
   const open = Object.entries(contract).flatMap(([domain, routes]) => {
     const names = Object.keys(routes).filter(name => !guarded.has(`${domain}.${name}`))
@@ -83,7 +83,7 @@ it('needs no sign-in only for the programme, the till’s state, signing in, the
 it.each([
   ['nobody', 'NOT_SIGNED_IN'],
   ['customer', 'FORBIDDEN'],
-])('tells %s nothing of the access to a cluster that runs, or of its backups', async (who, code) => {
+])('does not show %s the connection details or backups of a running cluster', async (who, code) => {
   await expect(call(pages.get(who), 'access', 'state')).rejects.toMatchObject({ code })
   const rescue = pages.get(who)?.rescue
   const chosen = { folder: '/mnt/backups', name: 'house.db' }
@@ -95,7 +95,7 @@ it.each([
   await expect(rescue?.progress({ restoreId: 'none' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
-it('takes a supervisor’s word on a payment from a manager only', async () => {
+it('lets only a manager settle a payment as supervisor', async () => {
   const step = { orderId: 'none', operationId: 'none', paymentId: 'none', outcome: 'charged' as const }
   const word = { ...step, by: 'supervisor' as const, reason: 'On the bank’s statement' }
   const say = async (who: string, said: typeof word | (typeof step & { by: 'device' })) => {
@@ -108,12 +108,12 @@ it('takes a supervisor’s word on a payment from a manager only', async () => {
   expect(await say('manager', { ...word, reason: ' ' })).toBe('BAD_REQUEST')
 })
 
-describe('a supervisor’s yes', () => {
+describe('supervisor approval', () => {
   const code = (error: unknown) => (error as { code?: string } | null)?.code
   const step = { operationId: 'none', basketId: 'b1', places: [{ eventId: 'e', areaId: 'a', slot: 0 }] }
   const comp = { ...step, priceMinor: 0, reason: 'Press' }
 
-  it('is needed by a cashier for another price, for this basket, and is a manager’s own', async () => {
+  it('is required for a cashier’s price change, covers only that basket, and is implicit for a manager', async () => {
     const [cashier, manager] = [pages.get('cashier'), pages.get('manager')]
     if (!cashier || !manager) throw new Error('nobody is signed in')
     expect(code((await safe(cashier.selling.reprice(comp)))[0])).toBe('APPROVAL_NEEDED')
@@ -134,8 +134,8 @@ describe('a supervisor’s yes', () => {
   })
 })
 
-describe('making users', () => {
-  it('is one step, however often it is asked for: its answer may have been lost', async () => {
+describe('creating users', () => {
+  it('is idempotent, because the response may have been lost', async () => {
     const chief = pages.get('admin')
     const asked = { username: 'noor', name: 'Noor', role: 'cashier' as const, password }
     const step = { ...asked, operationId: newId() }
@@ -145,7 +145,7 @@ describe('making users', () => {
     expect(taken).toMatchObject({ code: 'USERNAME_TAKEN' })
   })
 
-  it('signs the first admin in who asks for it again, and nobody who only has its id', async () => {
+  it('signs in the first admin on a retry, but not a caller who has only the operation id', async () => {
     const step = { ...admin, operationId: setUpId }
     expect(await running.page().session.setUp(step)).toMatchObject({ user: { username: 'ines' } })
     const [error] = await safe(running.page().session.setUp({ ...step, password: 'another one' }))
@@ -161,7 +161,7 @@ describe('signing in', () => {
     expect(isDefinedError(error) && error.code).toBe('ALREADY_SET_UP')
   })
 
-  it('does not say whether it was the name or the password, and makes a guesser wait', async () => {
+  it('does not reveal whether the name or the password was wrong, and throttles guessing', async () => {
     const page = running.page()
     const codes: unknown[] = []
     for (let guess = 0; guess < 7; guess++) {
@@ -174,7 +174,7 @@ describe('signing in', () => {
     expect(isDefinedError(unknown) && unknown.code).toBe('SIGN_IN_FAILED')
   })
 
-  it('row 3: a user signs in, and their page keeps the session through a broken connection until they sign out', async () => {
+  it('row 3: a user signs in, and the session survives a dropped connection until they sign out', async () => {
     const { token } = await running.page().session.signIn({ username: 'manager', password })
     const reconnected = running.page()
     expect((await reconnected.session.resume({ token })).user.role).toBe('manager')
@@ -183,7 +183,7 @@ describe('signing in', () => {
     expect(isDefinedError(error) && error.code).toBe('NOT_SIGNED_IN')
   })
 
-  it('never sends a hash to anybody', async () => {
+  it('never sends a hash to a client', async () => {
     const answers = [
       await pages.get('admin')?.users.list(),
       await pages.get('admin')?.keyspace.query({ prefix: 'user:' }),

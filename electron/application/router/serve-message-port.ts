@@ -1,6 +1,6 @@
 import type { PagePort } from './serve'
 
-/** What is used of Electron's MessagePortMain. */
+/** The subset of Electron's MessagePortMain that we use. */
 export interface MainPort {
   on(event: 'message', listener: (event: { data: unknown }) => void): unknown
   on(event: 'close', listener: () => void): unknown
@@ -9,7 +9,7 @@ export interface MainPort {
   close(): void
 }
 
-/** A page that is connected by a MessagePort. Starts the port: queued messages are delivered. */
+/** Wraps a page connected by a MessagePort. Starts the port, which delivers any queued messages. */
 export function overMessagePort(port: MainPort): PagePort {
   const closeListeners = new Set<() => void>()
   const closed = () => {

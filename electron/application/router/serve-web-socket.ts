@@ -1,10 +1,10 @@
 import type { WebSocket } from 'ws'
 import type { PagePort } from './serve'
 
-/** A page that is connected by a WebSocket. */
+/** Wraps a page connected by a WebSocket. */
 export function overWebSocket(socket: WebSocket): PagePort {
   return {
-    // A send error can be ignored: a broken socket also emits `close`.
+    // Send errors can be ignored, because a broken socket also emits `close`.
     send: message => new Promise(resolve => socket.send(message, () => resolve())),
     onMessage(listener) {
       socket.on('message', (data, isBinary) => listener(isBinary ? data : data.toString()))

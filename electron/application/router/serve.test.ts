@@ -76,7 +76,7 @@ async function open(connect: Connect) {
   return { ...connection, seen }
 }
 
-/** For the transports that have a wire. */
+/** For transports that serialise their messages. */
 async function openWired(connect: Connect) {
   const { wire, ...rest } = await open(connect)
   if (!wire) throw new Error('this transport has no wire')
@@ -86,7 +86,7 @@ async function openWired(connect: Connect) {
 const caught = (promise: Promise<unknown>) => promise.catch((error: unknown) => error)
 
 describe.each(everyTransport)('the router over %s', (_name, connect) => {
-  it('answers', async () => {
+  it('responds to a call', async () => {
     const { client } = await open(connect)
     expect(await client.price({ priceMinor: 3_00 })).toEqual({ priceMinor: 3_00 })
   })
@@ -107,7 +107,7 @@ describe.each(everyTransport)('the router over %s', (_name, connect) => {
     expect(refusal).toMatchObject({ code: 'BAD_REQUEST', status: 400 })
   })
 
-  it('keeps the type of a refusal, and its data', async () => {
+  it('preserves a refusal’s type and data', async () => {
     const { client } = await open(connect)
     const { error } = await safe(client.price({ priceMinor: 4_00 }))
     if (!isDefinedError(error) || error.code !== 'PRICE_CHANGED') throw new Error('not narrowed')
@@ -115,7 +115,7 @@ describe.each(everyTransport)('the router over %s', (_name, connect) => {
     expect(error.status).toBe(409)
   })
 
-  it('runs a feed, and ends it when the page lets go of it', async () => {
+  it('runs a feed, and ends it when the page unsubscribes', async () => {
     const { client, seen } = await open(connect)
     const ticks: number[] = []
     for await (const tick of await client.ticks()) {
@@ -138,8 +138,8 @@ describe.each(everyTransport)('the router over %s', (_name, connect) => {
   })
 })
 
-describe.each(everyTransport.slice(1))('a page that is connected by %s', (_name, connect) => {
-  it('is told nothing of what broke inside, but the log is', async () => {
+describe.each(everyTransport.slice(1))('a page connected by %s', (_name, connect) => {
+  it('is given no details of an internal error, which is logged instead', async () => {
     const { client, wire } = await openWired(connect)
     const feed = await client.brokenFeed()
     await feed.next()
@@ -166,7 +166,7 @@ describe.each(everyTransport.slice(1))('a page that is connected by %s', (_name,
     ['null', 'null'],
     ['a message without an address', '{"i":"1","p":{}}'],
     ['bytes', new Uint8Array([123, 125, 255, 0])],
-  ])('loses its connection over %s, and nothing else happens', async (_what, message) => {
+  ])('is disconnected for sending %s, with no other effect', async (_what, message) => {
     const { seen, wire } = await openWired(connect)
     wire.send(message)
     await wire.ended
@@ -184,7 +184,7 @@ describe.each(everyTransport.slice(1))('a page that is connected by %s', (_name,
   it.each([
     ['__proto__ as a field', '{"json":{"priceMinor":1,"__proto__":{"admin":true}}}'],
     ['a date at __proto__', '{"json":{"priceMinor":1},"meta":[[1,"__proto__","admin"]]}'],
-  ])('is refused %s', async (_what, body) => {
+  ])('gets a 400 response for %s', async (_what, body) => {
     const { wire } = await openWired(connect)
     expect(await wire.ask(`{"i":"99","p":{"u":"/price","b":${body}}}`)).toMatchObject({ p: { s: 400 } })
     expect({}).not.toHaveProperty('admin')
@@ -200,7 +200,7 @@ describe.each(everyTransport.slice(1))('a page that is connected by %s', (_name,
 })
 
 describe('a page that reads slowly', () => {
-  it('holds its feed back instead of filling the memory', async () => {
+  it('applies back-pressure to its feed instead of filling memory', async () => {
     const { router, openPage, seen } = terminal()
     const unread: (() => void)[] = []
     let receive = (_message: unknown) => {}
@@ -223,7 +223,7 @@ describe('a page that reads slowly', () => {
       unread.shift()?.()
     }
     receive('{"i":"1","p":{"u":"/ticks"}}')
-    await read() // the head of the answer
+    await read() // the response header
     await eventually(() => expect(unread).toHaveLength(1))
     expect(seen.ticksTaken).toBe(0)
     await read() // the first tick

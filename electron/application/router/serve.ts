@@ -8,9 +8,7 @@ export const MESSAGE_BYTES_MAX = 1024 * 1024
 
 /** The router's connection to one page: a common interface for a WebSocket and a MessagePort. */
 export interface PagePort {
-  /**
-   * Resolves when the message has left this process, so that a feed runs no faster than its page reads. Never rejects.
-   */
+  /** Resolves when the message has left this process, so that a feed cannot outpace its page. Never rejects. */
   send(message: string | Uint8Array): Promise<void>
   onMessage(listener: (message: unknown) => void): void
   onClose(listener: () => void): void
@@ -20,7 +18,7 @@ export interface PagePort {
 /** The router, and the context that it keeps for each connected page. */
 export interface PageRouter {
   router: AnyRouter
-  /** @param drop ends the connection of the page */
+  /** @param drop closes the page's connection */
   openPage(drop: () => void): PageContext
 }
 
@@ -29,8 +27,8 @@ export interface PageContext {
 }
 
 /**
- * Serves the router to any number of pages, over any transport. A page that sends an unreadable message loses its
- * connection. Every other message gets an answer, and every feed ends with its connection.
+ * Serves the router to any number of pages, over any transport. A page that sends a malformed message is disconnected.
+ * Every other message gets a response, and every feed ends with its connection.
  */
 export function servePages(pages: PageRouter, log: Log): (port: PagePort) => void {
   const handler = new RPCHandler(pages.router, {
@@ -69,7 +67,7 @@ export function isFeed(output: unknown): output is AsyncIterable<unknown> {
   return typeof output === 'object' && output !== null && Symbol.asyncIterator in output
 }
 
-/** Passes `feed` on and logs an error that is no refusal. The page only learns that the feed failed. */
+/** Forwards `feed` and logs any error other than a refusal. The page is told only that the feed failed. */
 async function* watched(
   feed: AsyncIterable<unknown>,
   path: readonly string[],

@@ -11,22 +11,22 @@ import type { TillAccessService } from '../../services/tills/access'
 import type { StatusBoard } from '../../terminal/status'
 import type { OfflineServices, Services, TrainingServices } from '../capabilities'
 
-/** A throw-away terminal on a copy of the venue. */
+/** A throwaway terminal that runs on a copy of the venue. */
 export interface Practice {
   readonly status: StatusBoard
   readonly services: TrainingServices
   sheetOf(username: string): ObservableState<TrainingSheet>
 }
 
-/** Starts and ends this till's `Practice`. A window is known by the signal that aborts when its connection ends. */
+/** Starts and stops this till's `Practice`. A window is identified by the signal that aborts when its connection closes. */
 export interface Training {
   prepare(real: Services, username: string): Promise<PreparedTraining>
-  /** @returns undefined if that training is over */
+  /** @returns undefined if that training session has ended */
   join(trainingId: string, username: string, closed: AbortSignal): Practice | undefined
   leave(closed: AbortSignal): void
 }
 
-/** What works while the venue's other computers do not answer, and nobody can sign in. */
+/** The operations available while the venue's other computers are unreachable and no one can sign in. */
 export interface StandstillService {
   nodeAgent(): NodeAgent | undefined
   topology(): Topology
@@ -42,23 +42,23 @@ export interface RouterOptions {
   readonly training: Training
   readonly status: StatusBoard
   readonly access: TillAccessService
-  /** Undefined while the terminal is coming up: most procedures then refuse with `STARTING`. */
+  /** Undefined while the terminal is starting, when most procedures refuse with `STARTING`. */
   services(): Services | undefined
   offlineServices(): Promise<OfflineServices>
   /** Defined only if this till's own nodes did not start. */
   rescue(): Rescue | undefined
-  /** Ends the terminal and starts it with what is saved in its folder now. Returns at once. */
+  /** Restarts the terminal with the settings now saved in its folder. Returns immediately. */
   startAgain(): void
   /** Whether this till runs the cluster's nodes itself, and shares them with no other computer. */
   runsNodes(): boolean
   /** Like `startAgain`, but first moves the venue's data aside. */
   startEmpty(): void
-  /** Asks the host to end the application. */
+  /** Asks the host to quit the application. */
   end(): void
   log: Log
 }
 
-/** The services, once there are any. @throws Refusal `STARTING` before that. */
+/** Returns the services once they have started. @throws Refusal `STARTING` until then */
 export function running({ services }: Pick<RouterOptions, 'services'>): Services {
   const up = services()
   if (!up) throw new Refusal('STARTING', {})

@@ -9,13 +9,16 @@ import type { RouterPage } from './page'
 import type { RouterOptions } from './services'
 
 const unlockedForMs = 15 * 60_000
-/** The venue is put together from the node agent, the replica and the status, each of which may not exist yet. */
+/**
+ * The topology is polled, because it is assembled from the node agent, the replica and the status, any of which may not
+ * exist yet.
+ */
 const lookEveryMs = 300
 
 const managerAt = ({ session: { unlocked } }: RouterPage) =>
   unlocked && performance.now() < unlocked.until ? unlocked.username : undefined
 
-/** Whether selling is stopped, and a manager has given her password on this page. */
+/** Whether sales are stopped and a manager has entered their password on this page. */
 export const isUnlocked = (page: RouterPage, { standstill }: RouterOptions): boolean =>
   managerAt(page) !== undefined && standstill.topology().stop !== undefined
 
@@ -50,7 +53,7 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
       return {}
     }),
     unlock: base.standstill.unlock.handler(async ({ input, context }) => {
-      // A till that is never stopped by another computer remembers no manager.
+      // A till that does not depend on another computer stores no manager credentials.
       if (!options.standstill.topology().stop) nodeAgent()
       await options.standstill.checkManager(input)
       context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }

@@ -9,7 +9,7 @@ export const trainingRoutes = (base: Base, options: RouterOptions): Implemented<
       options.training.prepare(running(options), signedIn(context).username),
     ),
     join: base.training.join.handler(({ input: { trainingId, token }, context }) => {
-      // A till that is still starting has no training either.
+      // A till that is still starting has no training session either.
       const user = options.services()?.users.whoIs(token)
       const practice = user && options.training.join(trainingId, user.username, context.closed)
       if (!practice) throw over(trainingId)

@@ -43,8 +43,8 @@ afterEach(async () => {
 const start = () => startApp({ endpoints: [node.endpoint] }, { namespace, dataDir })
 
 /**
- * Leaves the state of a till that was killed after its sale was committed, but before the answer arrived: seat 0 is
- * sold, and the journal does not record that. The till also holds seat 1.
+ * Reproduces the state of a till that was killed after its sale was committed but before the response arrived. Seat 0 is
+ * sold but not recorded in the journal, and the till also holds seat 1.
  */
 async function leaveOpen() {
   await openSmallVenue(keys)
@@ -71,7 +71,7 @@ async function journal() {
     .map(line => JSON.parse(line))
 }
 
-/** Writes until etcd reports that it is full, then compacts the history, as etcd does by itself after an hour. */
+/** Writes until etcd reports that it is full, then compacts the history, as etcd does automatically after an hour. */
 async function fill() {
   const text = 'x'.repeat(500_000)
   const writing = async () => {
@@ -94,7 +94,7 @@ async function signedIn(till: TestApp) {
   return page
 }
 
-it('comes up on a full cluster, says so, and settles what its last life left as soon as there is room', async () => {
+it('starts on a full cluster, reports it, and settles work left by its previous run as soon as there is space', async () => {
   const left = await leaveOpen()
   await fill()
 
@@ -120,7 +120,7 @@ it('comes up on a full cluster, says so, and settles what its last life left as 
   expect((await auditKeyspace(keys)).violations).toEqual([])
 })
 
-it('says why a new till cannot join a full cluster, and joins by itself once there is room', async () => {
+it('explains why a new till cannot join a full cluster, and joins automatically once there is space', async () => {
   await openSmallVenue(keys)
   await fill()
   const app = createApp({
@@ -139,7 +139,7 @@ it('says why a new till cannot join a full cluster, and joins by itself once the
   expect(await keys.care.alarms()).toEqual([])
 })
 
-it('tells a cashier at once that the payment met a full store, and sells that basket once there is room', async () => {
+it('tells a cashier immediately that a payment failed on a full store, and sells that basket once there is space', async () => {
   await openSmallVenue(keys)
   await using till = await start()
   const page = till.page()
@@ -157,7 +157,7 @@ it('tells a cashier at once that the payment met a full store, and sells that ba
   expect((await auditKeyspace(keys)).violations).toEqual([])
 })
 
-it('tells a shop for certain that a full store has taken neither its order nor its hold', async () => {
+it('gives a shop a definite failure when a full store accepts neither its order nor its hold', async () => {
   await openSmallVenue(keys)
   await using till = await start()
   const page = till.page()
@@ -173,12 +173,12 @@ it('tells a shop for certain that a full store has taken neither its order nor i
   expect((await hold('first')).body).toMatchObject({ holdId })
 })
 
-it('sells again by itself on a cluster that says it is full, but has room', async () => {
+it('resumes sales automatically on a cluster that reports being full but has space', async () => {
   await openSmallVenue(keys)
   await using till = await start()
   const page = till.page()
   await page.session.setUp({ ...admin, operationId: newId() })
-  // So a node stands after a start with a larger quota.
+  // This is the state of a node after restarting with a larger quota.
   await fillUp({ endpoints: [node.endpoint] })
   await expect.poll(() => keys.care.alarms(), { timeout: 40_000 }).toEqual([])
   await shown(await page.system.status({}), ({ value }) => value.phase === 'selling')
@@ -189,8 +189,8 @@ it('sells again by itself on a cluster that says it is full, but has room', asyn
   })
 }, 60_000)
 
-it('does not come up from a copy of its folder beside the original, also where neither can say that it runs', async () => {
-  // This clock runs fast: a wait of twenty seconds takes one.
+it('does not start from a copy of its folder while the original is running, even if neither can write its presence', async () => {
+  // This clock runs fast, so a twenty-second wait takes one second.
   const clock = { ...systemClock, monotonic: () => 20 * systemClock.monotonic() }
   const own = { connection: keys, terminalId: 'T01', folder: 'till:/box-office', clock, log: quietLog }
   const original = await keepPresence({ ...own, lastLife: keptInMemory(), onBeat() {} })
@@ -201,7 +201,7 @@ it('does not come up from a copy of its folder beside the original, also where n
   await original.close()
 })
 
-it('comes up on a cluster with damaged data, and says so', async () => {
+it('starts on a cluster with corrupt data, and reports it', async () => {
   await leaveOpen()
   const client = new Etcd3({ hosts: node.endpoint })
   const [member] = await keys.care.members()

@@ -16,7 +16,7 @@ const folder = async () => {
   return { dataDir, [Symbol.asyncDispose]: () => rm(dataDir, { recursive: true, force: true }) }
 }
 
-it('tells a page what it waits for while no cluster answers, comes up when one does, and can be closed before', async () => {
+it('shows what it is waiting for while the cluster is unreachable, starts once it responds, and can be closed while waiting', async () => {
   await using cluster = await startCluster({ nodes: 1 })
   await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
   await using own = await folder()
@@ -49,7 +49,7 @@ it('tells a page what it waits for while no cluster answers, comes up when one d
   await patient.close()
 })
 
-it('refuses to run a copy of a data folder beside the original', async () => {
+it('refuses to run a copy of a data folder alongside the original', async () => {
   await using cluster = await startCluster({ nodes: 1 })
   await using original = await folder()
   await using copied = await folder()
@@ -61,7 +61,7 @@ it('refuses to run a copy of a data folder beside the original', async () => {
   }
   const first = createApp({ ...options, dataDir: original.dataDir })
   await first.ready
-  // A file that is just being written may be gone before it is copied.
+  // A file that is being written may disappear before it is copied.
   const filter = (path: string) => !/\.json\../.test(path)
   await cp(original.dataDir, copied.dataDir, { recursive: true, filter })
   const second = createApp({ ...options, dataDir: copied.dataDir })
@@ -70,7 +70,7 @@ it('refuses to run a copy of a data folder beside the original', async () => {
   await first.close()
 }, 60_000)
 
-it('lets nobody end a real venue as if it were the demo', async () => {
+it('does not allow a real venue to be ended like the demo', async () => {
   await using own = await folder()
   const app = createApp({ dataDir: own.dataDir, nodes: 1, log: quietLog, version: '0.0.0' })
   onTestFinished(() => app.close())

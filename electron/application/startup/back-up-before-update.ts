@@ -8,7 +8,7 @@ import { mkdir, rm } from '../../platform/os/file-system'
 import type { StatusBoard } from '../../terminal/status'
 import type { AppOptions } from './options'
 
-/** One for an update, and one for its rollback. */
+/** One for an update and one for its rollback. */
 const backupsKept = 2
 
 /**

@@ -15,7 +15,7 @@ import { openSmallVenue } from '../../tools/testing/venue'
 const namespace = 'house/'
 const who = { username: 'ines', name: 'Ines', password: 'a long password' }
 
-it('brings back what is missing when the nodes of a till that runs come back with older data', async () => {
+it('recovers missing changes when a running till’s nodes restart with older data', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-back-'))
   const [dataDir, older] = [join(folder, 'nodes'), join(folder, 'older')]
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
@@ -43,8 +43,8 @@ it('brings back what is missing when the nodes of a till that runs come back wit
     await rm(dataDir, { recursive: true })
     await cp(older, dataDir, { recursive: true })
     nodes = await startNodes()
-    // This was no restore: the cluster keeps its identity, but has lost its latest changes.
-    // The very next sale must not get a seat that was sold.
+    // This is not a restore. The cluster keeps its identity but has lost its latest changes. Even the very next sale must
+    // not get a seat that was already sold.
     await expect(sell(1)).rejects.toMatchObject({ code: expect.stringMatching(/SEAT_TAKEN|NO_QUORUM/) })
     for await (const { recovered } of await page.backups.state()) if (recovered?.changes === 2) break
     await expect(sell(1)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })

@@ -29,7 +29,7 @@ async function stateAt({ door }: TerminalClient) {
   throw new Error('The door has ended')
 }
 
-it('lets a program with a key from the command line admit a ticket once', async () => {
+it('lets an API client with a key created on the command line admit a ticket once', async () => {
   const { api, admin, running } = venue.till
   await bringToTonight(venue.keys, eventId)
   const where = [
@@ -68,7 +68,7 @@ it('lets a program with a key from the command line admit a ticket once', async 
   expect(await gate('c', { despite: 'already-in' })).toBe('admitted')
 })
 
-it('serves anybody only once a cashier has opened it, and a phone only with tonight’s code', async () => {
+it('accepts anonymous calls only after a cashier has opened it, and a phone only with tonight’s code', async () => {
   const { admin, running } = venue.till
   const nobody = running.page()
   await expect(nobody.door.open(choice)).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
@@ -87,9 +87,9 @@ it('serves anybody only once a cashier has opened it, and a phone only with toni
   await Promise.all([once(socket, 'close'), admin.door.close()])
 })
 
-it('opens at a till that is switched on without the network, and hands its scans in afterwards', async () => {
+it('opens on a till that starts without a network, and uploads its scans later', async () => {
   const { app, dataDir } = venue.till.running
-  // A till first reads its list a second after its start, and keeps none before.
+  // A till first loads its list one second after starting, and has none stored until then.
   await expect.poll(() => stateAt(venue.till.admin)).toMatchObject({ listAt: expect.any(String) })
   await app.close()
   await using cable = await startFaultProxy(venue.keys.endpoints[0] ?? '')

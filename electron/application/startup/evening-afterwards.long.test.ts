@@ -16,7 +16,7 @@ import {
 import { cash, newSale } from '../../tools/testing/terminal'
 import { told } from '../../tools/testing/told'
 
-/* One customer has a part in everything that an evening stores. Then the venue changes around it. */
+/* One customer appears in every kind of record that an evening creates. The tests then change the venue around those records. */
 
 const eventId = 'hamlet'
 const name = 'Brid Ahern'
@@ -39,7 +39,7 @@ let soldHolds: string[]
 
 const newCustomer = async (name: string) =>
   (await page.customers.create({ username: newId(), name, phone: '020 912 0000' })).username
-/** For more places than the hall has, so that no offer is made. */
+/** Asks for more places than the hall has, so that no offer is made. */
 const request = (username: string) => page.waiting.enter({ ...step(), eventId, username, count: 20 })
 const typeManualTicket = () =>
   page.packs.enter({ eventId, orderId: newId(), blank: 101, choice: ticket(slots.blank), method: 'cash' })
@@ -70,7 +70,7 @@ async function admit() {
   return (await page.door.admit({ ...guest, scanId: newId(), way: 'in' })).verdicts[0]
 }
 
-/** What the screens of the evening show. */
+/** The data shown on the front-of-house screens. */
 const lists = async () => ({
   envelopes: (await told(page.pickUps.list({ eventId }))).rows.filter(({ state }) => state !== 'delivered'),
   blanks: (await told(page.packs.blanks({ eventId }))).blanks,
@@ -128,7 +128,7 @@ beforeEach(async () => {
 })
 afterEach(() => venue[Symbol.asyncDispose]())
 
-it('has the whole evening again after a restore of the morning’s backup', async () => {
+it('recovers the whole evening after restoring the morning’s backup', async () => {
   const [shown, books] = [await lists(), await booksOf(venue)]
   await venue.restore(morning)
   await expect
@@ -141,7 +141,7 @@ it('has the whole evening again after a restore of the morning’s backup', asyn
   await expectBackOnHold(slots.frontHold, slots.backHold)
 })
 
-it('takes the evening along to a plan without the first row', async () => {
+it('moves the evening’s records to a plan without the first row', async () => {
   const shown = await lists()
   const withPit = gridPlan({
     ...grid,
@@ -162,12 +162,12 @@ it('takes the evening along to a plan without the first row', async () => {
   })
   await expect.poll(admit).toMatchObject({ seat })
   await expectNothingTwice()
-  // A hold ends with its seat.
+  // A hold is removed along with its seat.
   await expectBackOnHold(slots.backHold)
   await expect.poll(() => venue.stored('lent:')).toEqual({})
 })
 
-it('follows a merge, and keeps the figures but no name after an erasure, even through a restore', async () => {
+it('follows a merge, and keeps the figures but not the name after an erasure, even across a restore', async () => {
   const { blanks, tally } = await lists()
   const username = buyer
   buyer = await newCustomer('Brid Walsh')
@@ -179,7 +179,7 @@ it('follows a merge, and keeps the figures but no name after an erasure, even th
   await expectNothingTwice()
   const evening = await venue.backUp()
 
-  // Before the start, the guest of that name might be a namesake who still needs her ticket.
+  // Until the performance starts, the guest-list entry with that name might be a namesake who still needs her ticket.
   venue.moveClocks(1.5 * hourMs)
   await page.customerRecords.erase({ ...step(), username: buyer })
   const namings = async () =>

@@ -6,7 +6,7 @@ import { enrolOlderTill } from '../../tools/testing/older-till'
 import { openPackage } from '../../tools/testing/season-venue'
 import { cash, newSale } from '../../tools/testing/terminal'
 
-it('keeps back what an older till would misread, until the venue is switched on', async () => {
+it('withholds data that an older till would misread, until new features are enabled', async () => {
   await using venue = await startDrawerVenue({ isRaised: false })
   const { manager } = await venue.start()
   await enrolOlderTill(venue.keys)

@@ -9,7 +9,7 @@ import type { AppOptions } from './options'
 
 /** The cluster that this terminal uses. */
 export interface FoundCluster extends Home {
-  /** Those at the start. */
+  /** The endpoints at start-up. */
   endpoints: readonly string[]
   /** Returns the name of the node at this endpoint. */
   nameOf(endpoint: string): string
@@ -18,8 +18,8 @@ export interface FoundCluster extends Home {
 export const loadClient = () => import('../../cluster/etcd/connection')
 
 /**
- * Returns the cluster of the venue's computers, or that at the given endpoints. Without either, starts this computer's
- * own cluster.
+ * Returns the cluster formed by the venue's computers, or the one at the given endpoints. If there is neither, starts
+ * this computer's own cluster.
  */
 export async function findCluster(
   options: AppOptions & { onNode?(): void },

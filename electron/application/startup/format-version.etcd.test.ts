@@ -25,7 +25,7 @@ const startTill = () => startApp(venue.cluster, { namespace: venue.namespace })
 const olderTillStarts = () =>
   write('presence:T09', '{"v":1,"terminalId":"T09","folder":"x","clock":"2026-12-01T19:00:00Z","beat":0}')
 
-it('writes version 1 until the venue is raised; then every till has the new one, and sells on', async () => {
+it('writes version 1 until the venue is upgraded, after which every till uses the new version and keeps selling', async () => {
   await using first = await startTill()
   await using second = await startTill()
   const [one, two] = [first.page(), second.page()]
@@ -70,13 +70,13 @@ it('writes version 1 until the venue is raised; then every till has the new one,
   expect(trail.join()).not.toContain(admin.name)
 })
 
-it('starts a new venue at this release’s level', async () => {
+it('starts a new venue at this release’s format version', async () => {
   await using till = await startTill()
   await till.page().session.setUp({ ...admin, operationId: newId() })
   expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
-it('does not raise the venue when an older till starts between the look and the step', async () => {
+it('does not upgrade the venue if an older till starts between the check and the commit', async () => {
   const txn: Connection['txn'] = sent => olderTillStarts().then(() => venue.keys.txn(sent))
   const connection = { ...venue.keys, txn }
   const auditLog = createAuditLog({ connection, terminalId: 'T01', clock })
@@ -86,7 +86,7 @@ it('does not raise the venue when an older till starts between the look and the 
   expect(await readFormatVersion(venue.keys)).toBe(1)
 })
 
-it('sends no value above the level of the venue', async () => {
+it('writes no value newer than the venue’s format version', async () => {
   const till = await venue.start()
   const guarded = withinFormatVersion(till.connection, till.replica)
   const txn = {
@@ -99,7 +99,7 @@ it('sends no value above the level of the venue', async () => {
   expect(await guarded.txn(txn)).toMatchObject({ succeeded: true })
 })
 
-it('neither starts nor holds a seat in a venue that a later release has raised', async () => {
+it('neither starts nor holds a seat in a venue that a later release has upgraded', async () => {
   await using running = await startTill()
   const page = running.page()
   await page.session.setUp({ ...admin, operationId: newId() })

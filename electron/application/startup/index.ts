@@ -13,28 +13,28 @@ export type { SystemPrinters } from '../../services/paper/system/host'
 export { hasJoinedWith, joinAtStart } from './join-at-start'
 export type { AppOptions } from './options'
 
-/** One terminal, running. */
+/** A running terminal. */
 export interface App extends TillOrders {
   readonly router: AppRouter
   /** @param drop closes the page's connection when the terminal restarts; the page then reconnects */
   openPage(drop?: () => void): RouterPage
   afterLastWindow: StatusBoard['afterLastWindow']
   askBeforeClosing: StatusBoard['askBeforeClosing']
-  /** Resolves when a person has confirmed that the application must end, or an update needs a restart. */
+  /** Resolves when a user has confirmed that the application should quit, or an update needs a restart. */
   readonly endWanted: Promise<'end' | 'restart'>
   /** The cluster's endpoints, as soon as they are known. */
   readonly endpoints: Promise<readonly string[]>
-  /** Resolves when the terminal can sell. Rejects with a message for the user if the start fails for good. */
+  /** Resolves when the terminal can sell. Rejects with a user-facing message if start-up fails permanently. */
   readonly ready: Promise<void>
   close(): Promise<void>
 }
 
-/** Delays the shutdown, so that the page that asked for it still gets its answer. */
+/** Delays the shutdown, so that the page that requested it still gets a response. */
 const answerMs = 200
-/** A script may invite right after the start. */
+/** A script may request an invitation immediately after start-up. */
 const startsWithinMs = 60_000
 
-/** Starts a terminal. Returns at once, so that a page can connect and show the progress. */
+/** Starts a terminal. Returns immediately, so that a page can connect and show progress. */
 export function createApp(options: AppOptions): App {
   const { dataDir, secrets, log } = options
   const pages = new Set<() => void>()
@@ -54,7 +54,7 @@ export function createApp(options: AppOptions): App {
   let closed = false
   let { demo } = options
 
-  /** The saved cluster settings override the options of the first start. */
+  /** Saved cluster settings override the original start-up options. */
   const asSaved = async () => ({
     ...options,
     ...unsaid,
@@ -83,10 +83,10 @@ export function createApp(options: AppOptions): App {
       'the till is restarting with its new settings',
     )
     life = begin(next)
-    // The pages' state is now out of date: make them reconnect and load it again.
+    // The pages' state is now stale, so make them reconnect and reload it.
     for (const drop of [...pages]) drop()
   }
-  /** Waits for `wanted` across restarts: if it fails because the terminal restarted, waits for it in the new life. */
+  /** Waits for `wanted` across restarts. If it fails because the terminal restarted, waits for it again on the new `Life`. */
   const ofLasting = async <T>(wanted: (life: AppLifecycle) => Promise<T>): Promise<T> => {
     const begun = life
     try {

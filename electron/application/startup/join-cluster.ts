@@ -32,7 +32,7 @@ export interface TerminalOptions extends AppOptions {
   access: TillAccessService
   /** Aborts when the terminal is closed. */
   signal: AbortSignal
-  /** Absent in a training, whose venue nobody replaces. */
+  /** Absent in training mode, where the venue is never replaced. */
   startAgain?(): void
 }
 
@@ -65,7 +65,7 @@ export async function joinCluster(
   const computers = () => cluster.nodeAgent?.state().house.computers ?? []
   if (cluster.nodes || computers().some(({ isThis, role }) => isThis && role === 'voter'))
     await unlessAborted(backUpBeforeUpdate(connection, options), signal)
-  // A computer that gets a vote later has not been updated by that.
+  // Record the version now, so that becoming a voting node later is not mistaken for an update.
   else if (nodeAgent)
     await keptIn(options.dataDir)
       .lastVersion.write(options.version)
@@ -82,7 +82,8 @@ export async function joinCluster(
     : { folder, folderId: await keptIn(options.dataDir).folderId() }
   const terminalId = await patience.untilReached(() =>
     enrol(connection, { ...dataFolder, id }, clock).catch(async (error: unknown) => {
-      // No other till may be running to do this. A user who may not maintain the cluster waits for one.
+      // There may be no other running till to clear the alarm. An etcd user without maintenance rights has to wait for
+      // one.
       if (isFull(error)) await resumeIfRoom(connection).catch(() => {})
       throw error
     }),
@@ -102,7 +103,8 @@ export async function joinCluster(
   await unlessAborted(replica.ready, signal)
   running.atEnd(
     onAnotherVenue(replica, () => {
-      // At once, and before any other listener: nothing of this venue may be written into that one.
+      // Close immediately, before any other listener runs, so that none of this venue's data is written to the other
+      // venue.
       connection.close()
       options.startAgain?.()
     }),

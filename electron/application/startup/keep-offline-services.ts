@@ -9,9 +9,9 @@ import type { AppOptions } from './options'
 
 export interface KeptOfflineServices {
   /**
-   * Opens them at the first call, in the folder of the till's last start.
-   * @param ownDir the till's folder, once the cluster has said which venue it has
-   * @throws Refusal `STARTING` after the end
+   * Opens the offline services on first call, in the folder that the till used at its last start.
+   * @param ownDir the till's folder, once the cluster's venue is known
+   * @throws Refusal `STARTING` after `close`
    */
   open(ownDir?: string): Promise<OfflineServices>
   close(): Promise<void>

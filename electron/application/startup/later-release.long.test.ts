@@ -7,7 +7,7 @@ import { seatMinor, sellSeats, startPrintingTill } from '../../tools/testing/pri
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
 it.each([1, 9])(
-  'shows an order in an unknown state (v: %i) as "other", and never writes over it',
+  'shows an order in an unknown state (v: %i) as "other", and never overwrites it',
   async v => {
     await using till = await startPrintingTill({ printsTickets: false })
     const { page } = till
@@ -54,7 +54,7 @@ it.each([1, 9])(
   },
 )
 
-it('sells beside a value of version 9 of every kind, and says its own version', async () => {
+it('keeps selling alongside a version 9 value of every kind, and reports its own version', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
   const keys = (await workerCluster()).connection(till.namespace)
   const { config: _settings, ...kinds } = keyspace
@@ -75,7 +75,7 @@ it('sells beside a value of version 9 of every kind, and says its own version', 
   await feed.return()
 })
 
-it('leaves a later release’s kinds of key alone, and still names a key that nobody wrote on purpose', async () => {
+it('ignores key kinds from a later release, but still reports a stray key', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
   const keys = (await workerCluster()).connection(till.namespace)
   const later = '{"v":1,"since":"99.0.0","pegs":120}'

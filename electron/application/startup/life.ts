@@ -18,7 +18,7 @@ import { openStandstill } from './open-standstill'
 import type { AppOptions } from './options'
 import { createTraining } from './training'
 
-/** A terminal from its start until it ends, or is started again on another cluster. */
+/** One run of a terminal, from its start until it stops or is restarted on another cluster. */
 export interface AppLifecycle {
   readonly status: StatusBoard
   readonly access: TillAccessService
@@ -27,7 +27,7 @@ export interface AppLifecycle {
   readonly offlineServices: KeptOfflineServices
   /** Undefined while the terminal starts. */
   services(): Services | undefined
-  /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
+  /** Defined only if this computer's nodes failed to start and a user is present to decide what to do. */
   rescue(): Rescue | undefined
   runsNodes(): boolean
   readonly endpoints: Promise<readonly string[]>
@@ -38,14 +38,17 @@ export interface AppLifecycle {
 /** Failures after which a person must decide what happens to the existing data. */
 const needsDecision: readonly LocalClusterReason[] = ['not-started', 'data-lost']
 
-/** Advice for a headless start, where nobody sees the rescue page. */
+/** Advice for a headless start, where the rescue page is not shown. */
 const whatToDo = coded.start.decideOrRestore(cliCommand())
 
 const loadTerminal = () => import('./start-terminal')
 
-/** The services and etcd's client take most of a second to load. That happens while the nodes elect a leader, not before. */
+/**
+ * The services and the etcd client take nearly a second to load, so load them while the nodes elect a leader rather than
+ * before.
+ */
 function loadAhead(): void {
-  // Whoever needs them later gets the failure.
+  // A load failure surfaces later, when the module is needed.
   void Promise.allSettled([loadClient(), loadTerminal()])
 }
 
@@ -90,7 +93,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
       const { openRescue } = await import('./open-rescue')
       rescue = running.add(openRescue(options, clock))
       status.notStarted(messageIn(failure))
-      // Every rescue action restarts the terminal, so this life only waits to be closed.
+      // Every rescue action restarts the terminal, so this run just waits to be closed.
       return unlessAborted(new Promise<never>(() => {}), closing.signal)
     },
   )
@@ -106,7 +109,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   ready.catch((error: unknown) => {
     if (closing.signal.aborted) return
     log.error({ 'event.action': 'terminal-failed', err: error }, 'the till failed to start')
-    // Show the reason on the pages, because no caller may be awaiting `ready`.
+    // Show the reason on the pages, because there may be no caller awaiting `ready`.
     status.starting(messageIn(error))
   })
 
@@ -124,7 +127,8 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     async close() {
       closing.abort()
       services = undefined
-      // The first close drops the connection, so parts that are still starting fail at once. The second closes them.
+      // The first close drops the connection, so components that are still starting fail immediately. The second closes
+      // them.
       await Promise.all([running.close(), training.close()])
       await ready.catch(() => {})
       await running.close()

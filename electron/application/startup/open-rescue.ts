@@ -24,7 +24,7 @@ export function openRescue(options: AppOptions, clock: Clock, more: Partial<Resc
   })
 }
 
-/** Opens the restore for a till whose venue is on other computers, which do not answer. */
+/** Opens the restore service for a till whose venue is on other, unreachable computers. */
 export async function openRestorer(
   options: AppOptions,
   clock: Clock,

@@ -4,8 +4,8 @@ import type { Services } from '../capabilities'
 import type { AppOptions } from './options'
 
 /**
- * Everything that the venue's server serves, in the order in which the sites are asked for a path. Whatever is not listed
- * here cannot be reached through it.
+ * All sites on the venue's server, in the order in which they are matched against a path. Nothing else is reachable
+ * through the server.
  */
 export async function openSites(
   settings: ServerSettings,

@@ -19,7 +19,7 @@ interface StandstillDependencies {
   running: Running
 }
 
-/** What works at a till while its venue does not answer. Most of it is loaded only when somebody needs it. */
+/** The operations available at a till while its venue is unreachable. Most are loaded on demand. */
 export function openStandstill(
   options: AppOptions,
   { home, services, status, clock, running }: StandstillDependencies,

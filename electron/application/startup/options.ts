@@ -6,25 +6,25 @@ import type { SystemPrinters } from '../../services/paper/system/host'
 import type { PageFiles } from '../web/serving/page-files'
 
 export interface AppOptions extends Partial<ClusterAccess> {
-  /** This terminal's own folder; the caller has claimed it. */
+  /** This terminal's data folder, which the caller has already claimed. */
   dataDir: string
   /** The subfolder of `dataDir` with the terminal's files for this cluster. Default: the data folder itself. */
   folder?: string | undefined
   /** Protects the cluster password that an admin saves on this till. */
   secrets?: SecretStore | undefined
-  /** The printers that the system lists, where the host can print on them. */
+  /** The system's printers, if the host can print to them. */
   printers?: SystemPrinters | undefined
   /** Fill an empty cluster with the demo venue. */
   demo?: boolean | undefined
-  /** How many etcd processes the embedded cluster has. */
+  /** The number of etcd processes in the embedded cluster. */
   nodes?: 1 | 3 | 5 | undefined
-  /** A person is at the page, and can decide what to do if this computer's nodes do not start. */
+  /** Whether a user is present to decide what to do if this computer's nodes fail to start. */
   isAttended?: boolean | undefined
-  /** People close a window without meaning to stop the venue, so the node agent outlasts such an application. */
+  /** Users close windows without meaning to stop the venue, so the node agent outlives a windowed application. */
   hasWindow?: boolean | undefined
-  /** The host's own pages are the kiosk. */
+  /** Whether the host runs as a kiosk. */
   isWindow?: boolean | undefined
-  /** The built pages, for the window in the venue's network. */
+  /** The built pages, used to serve the kiosk on the venue's network. */
   files?: PageFiles | undefined
   /** Called with the cluster's access details whenever they change. */
   onCluster?: ((access: ClusterAccess) => void) | undefined

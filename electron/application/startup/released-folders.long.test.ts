@@ -21,13 +21,13 @@ import { released, unpacked } from '../../tools/testing/released/unpacked'
 import { createApp } from '.'
 
 it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
-  'opens the data folder %s whole, backs it up first, and sells on',
+  'opens the data folder %s intact, backs it up first, and keeps selling',
   async name => {
     const dataDir = await unpacked(name)
     const { atMs, values, orders, kept, served, season }: Expected = JSON.parse(
       await readFile(join(dataDir, 'expected.json'), 'utf8'),
     )
-    // The clock goes on from when the folder was made, so that its event is never over.
+    // The clock continues from when the folder was created, so that its event is never in the past.
     const agoMs = Date.now() - atMs
     const clock = { ...systemClock, now: () => Date.now() - agoMs }
     const app = createApp({ dataDir, nodes: 1, version: '99.0.0', clock, log })
@@ -60,7 +60,7 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
 )
 
 it.each(['terminal.json', 'cluster.json', 'ticket-key.json', 'journal.ndjson'])(
-  'refuses a folder whose %s a newer release wrote, leaves the file alone, and says to update',
+  'refuses a folder whose %s was written by a newer release, leaves the file unchanged, and asks for an update',
   async file => {
     const dataDir = await unpacked('0.1.0.tgz')
     await writeFile(join(dataDir, file), '{"v":2}\n')

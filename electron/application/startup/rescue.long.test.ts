@@ -18,7 +18,7 @@ function startAttended(dataDir: string) {
   return { app, page }
 }
 
-it('makes the nodes anew from a backup, where none of them has good data', async () => {
+it('rebuilds the nodes from a backup when none of them has good data', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'rescue-'))
   onTestFinished(() => rmSync(dataDir, { recursive: true, force: true, maxRetries: 5 }))
   const first = startAttended(dataDir)

@@ -11,7 +11,7 @@ import { createApp } from '.'
 
 const connectTo = (endpoints: readonly string[]) => connect({ endpoints, namespace: 'house/', seed: '', log })
 
-it('clears away at its start what a change of the cluster’s size left that was cut short', async () => {
+it('cleans up after an interrupted cluster resize at start-up', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-cut-short-'))
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
   const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log })

@@ -84,7 +84,7 @@ async function restore(till: LaunchedApp, chosen: { folder: string; name: string
   await signIn(till)
 }
 
-/** A computer that starts with its own empty venue, as T01, and then takes an invitation. */
+/** A computer that starts as T01 with its own empty venue, and then accepts an invitation. */
 async function invited(first: LaunchedApp, name: string) {
   const alone = await start(name)
   await first.page.invitations.invite({ address: '127.0.0.2' })
@@ -122,7 +122,7 @@ it('stays T02, with the later sales of both tills, when T01 dies and the venue i
   expect(await lastTillFolder(dataDir)).toMatch(/^clusters\//)
 })
 
-it('stays T02, with its sales, where it is younger than the backup and has only the journal of 0.10.0', async () => {
+it('stays T02, with its sales, when it joined after the backup and has only a 0.10.0 journal', async () => {
   const first = await startVenue('Odeon')
   await withKeys(first, async keys => {
     const old = { terminalId: 'T00', name: 'Old', enrolledAt: new Date().toISOString(), folder: 'old:/' }
@@ -187,7 +187,7 @@ it('becomes a new till on a new computer, even with the name and path of the dea
   await expect(rescue.restore(backup)).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
 })
 
-it('names another venue, puts nothing of this one into it, and finds the way back', async () => {
+it('identifies a different venue, writes none of this venue’s data to it, and can switch back', async () => {
   const other = await startVenue('Apollo')
   const foreign = await backUp(other, 'apollo.db')
   await stop(other)

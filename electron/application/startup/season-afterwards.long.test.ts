@@ -23,7 +23,7 @@ const entries = [0, 1].map(
   }),
 )
 
-it('has imported orders, season tickets, renewals and donations again after a restore of an earlier backup', async () => {
+it('recovers imported orders, season tickets, renewals and donations after restoring an earlier backup', async () => {
   await using venue = await startRestoringVenue()
   await openDates(venue.keys, [...old, ...next])
   const till = await venue.start('north')
@@ -55,7 +55,7 @@ it('has imported orders, season tickets, renewals and donations again after a re
   await renew()
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
   await page.selling.commit({ ...(await holdSingle(page, 'old-2', 0)), goods, payments: cash(35_00) })
-  // The refund's email is queued by a background job, before the restore or after it.
+  // A background job queues the refund email, which may happen before or after the restore.
   const withoutMail = async () =>
     Object.entries(await booksOf(venue)).filter(([key]) => !/^(mail:|outbox:|config:outbox$)/.test(key))
   const books = await withoutMail()

@@ -11,24 +11,24 @@ import type { AppOptions } from './options'
 
 type SharedHomeOptions = AppOptions & { cluster: FoundCluster; access: TillAccessService; signal: AbortSignal }
 
-/** The first computer's node is back long before this. */
+/** The first computer's node normally restarts well within this time. */
 const sellsWithinMs = 30_000
 
 export async function untilSelling(nodeAgent: NodeAgent, signal: AbortSignal): Promise<void> {
   for await (const { house: topology } of statesOf(nodeAgent, signal)) if (topology.canSell) return
 }
 
-/** Keeps the till's endpoints those of the voters, with the leader's first. */
+/** Keeps the till's endpoints in sync with the voting nodes, leader first. */
 export async function followVoters(nodeAgent: NodeAgent, { access, signal }: SharedHomeOptions): Promise<void> {
   for await (const { endpoints } of statesOf(nodeAgent, signal)) access.followVoters(endpoints)
 }
 
-/** Makes a till that sells one of its venue's computers. Its pages, sessions and baskets stay. */
+/** Turns a running till into one of its venue's computers. Its pages, sessions and baskets are preserved. */
 export async function moveIn(joined: Joined, options: SharedHomeOptions, running: Running): Promise<NodeAgent> {
   const { cluster, access } = options
   const nodeAgent = await access.share(joined, async () => {
     const nodeAgent = await followNodeAgent({ ...options, keeper: joined.keeper, stays: options.hasWindow })
-    // It ends after the terminal, which needs it to sign off.
+    // Close the node agent after the terminal, which needs it to sign off.
     running.atLast(nodeAgent.close)
     const { nodes } = cluster
     Object.assign(cluster, {
@@ -44,7 +44,7 @@ export async function moveIn(joined: Joined, options: SharedHomeOptions, running
   return nodeAgent
 }
 
-/** Shrinks this computer's nodes to one, and hands that to a node agent. @throws Refusal `CLUSTER_BUSY` */
+/** Shrinks this computer's cluster to one node, and hands that node to a node agent. @throws Refusal `CLUSTER_BUSY` */
 export async function shareVenue(username: string, terminal: Terminal, options: SharedHomeOptions): Promise<NodeAgent> {
   const { connection, replica, terminalId, clock, running } = terminal
   const { nodes } = options.cluster
@@ -53,7 +53,7 @@ export async function shareVenue(username: string, terminal: Terminal, options: 
   const isSilent = (name: string) => nodes.nodes.some(node => node.name === name && node.pid === undefined)
   try {
     await resizeCluster(nodes, connection.care, 1, () => {}, { isSilent })
-    // Without one more write, the node that is left would not know after its restart that it is alone.
+    // Without one more write, the remaining node would restart unaware that it is the only member.
     await connection.confirm()
     const till = { till: terminalId, name: replica.state.terminals.get(terminalId)?.name }
     return await moveIn(await foundVenue(options.dataDir, connection.namespace, till), options, running)

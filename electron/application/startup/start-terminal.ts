@@ -49,7 +49,7 @@ export async function startTerminal(
   status.attach({ health, replica, terminalId })
   running.add(watchDisk(terminal.ownDir, terminal.log, status.disk)).begin()
   void showRecoveries(terminal.recovery, options)
-  // Publish the new endpoints when a node is replaced: commands find the cluster through the data folder.
+  // Publish the new endpoints when a node is replaced, because commands find the cluster through the data folder.
   let told = connection.endpoints
   running.atEnd(
     health.onChange(() => {
@@ -59,7 +59,7 @@ export async function startTerminal(
       options.onCluster?.({ ...access.inUse(), endpoints })
     }),
   )
-  // The reports do not care which node leads.
+  // The reports do not depend on which node is the leader.
   const wayOf = ({ endpoints, credentials } = access.inUse()) => [new Set(endpoints), credentials]
   let way = wayOf()
   access.onMoved(() => {

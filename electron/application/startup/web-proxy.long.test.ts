@@ -11,7 +11,7 @@ import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { openSmallVenue, smallVenue } from '../../tools/testing/venue'
 import { startWebProxy } from '../../tools/testing/web-proxy'
 
-it('reaches its cluster itself, whatever web proxy the computer has: to sell, report, prove, and test the way', async () => {
+it('bypasses any web proxy when selling, reporting, checking integrity and testing the connection', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-web-proxy-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using proxy = await startWebProxy()

@@ -8,6 +8,6 @@ it.each([
   ['one who names another address', '::ffff:127.0.0.1', ['192.0.2.8, 198.51.100.4'], '198.51.100.4'],
   ['one who does so in a header of her own', '::1', ['192.0.2.8', '2001:db8::4'], '2001:db8::4'],
   ['a proxy that names no address', '127.0.0.1', ['unknown'], '127.0.0.1'],
-])('knows the address of %s', (_, peer, forwardedFor, address) => {
+])('determines the address of %s', (_, peer, forwardedFor, address) => {
   expect(deviceAddress(peer, forwardedFor)).toBe(address)
 })

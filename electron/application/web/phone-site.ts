@@ -17,7 +17,7 @@ import { serveSockets } from './serving/serve-sockets'
 const messageBytesMax = 128 * 1024
 const pingEveryMs = 15_000
 
-/** A phone can call these four procedures, and no other of the till. */
+/** These four procedures are the only ones that a phone can call. */
 function ushersRouter(routes: Door['routes'], log: Log) {
   const door = implement(ushersContract).use(async ({ next }) => {
     try {
@@ -46,7 +46,7 @@ function phoneSite(routes: Door['routes'], code: string, files: PageFiles | unde
   const sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
   const access: WebAccessGuard = {
     toFiles: () => undefined,
-    // Comparing hashes takes no longer for a guess that is nearly right.
+    // Compare hashes, so that the timing does not reveal how close a guess is.
     toSocket: (_, token) =>
       hash('sha256', token ?? '') === hash('sha256', code) ? undefined : 'wrong-token',
     proofFor: () => undefined,
@@ -62,7 +62,7 @@ function phoneSite(routes: Door['routes'], code: string, files: PageFiles | unde
   }
 }
 
-/** The phones have a listener of their own, because the venue's server starts only with the cluster. */
+/** Phones use a separate listener, because the venue's server does not start until the cluster does. */
 export const servingPhones =
   (files: PageFiles | undefined, log: Log): NonNullable<DoorOptions['servePhones']> =>
   async (routes, { code, port }) => {

@@ -11,7 +11,7 @@ import { unsubscribeSite } from './unsubscribe-site'
 const { venue, tills, write, person, sell, pass, look, letters, notifierOf, serviceOf } = notifyingVenue()
 const { eventId } = smallVenue
 
-/** Ada and Ben follow the event, Ada also has a ticket, and both have a reminder waiting. */
+/** Ada and Ben follow the event, Ada also has a ticket, and both have a reminder queued. */
 async function reminded() {
   const notifications = serviceOf(tills.south)
   for (const username of ['ada', 'ben']) await notifications.subscribe({ username, eventId })
@@ -23,7 +23,7 @@ async function reminded() {
   return { notifications, ...(ben?.stop ?? expect.fail()) }
 }
 
-it('unsubscribes with one POST, also from what waits, and never with a GET or a changed link', async () => {
+it('unsubscribes with one POST, including from queued emails, but never with a GET or a tampered link', async () => {
   const { notifications, path } = await reminded()
   const site = unsubscribeSite({ notifications, replica: tills.south.replica, log })
   const server = createServer((request, response) => void site.request(request, response)).listen(
@@ -56,7 +56,7 @@ it('unsubscribes with one POST, also from what waits, and never with a GET or a 
   expect(await notifications.subscriptionsOf('ada')).toHaveLength(1)
 })
 
-it('obeys a reply once, however often the mailbox is read', async () => {
+it('processes a reply once, however often the mailbox is read', async () => {
   const { notifications, token } = await reminded()
   await notifications.stopByReply(token)
   expect(await notifications.subscriptionsOf('ben')).toEqual([])
@@ -65,7 +65,7 @@ it('obeys a reply once, however often the mailbox is read', async () => {
   expect(await notifications.subscriptionsOf('ben')).toHaveLength(1)
 })
 
-it('stops a manager’s notices, and a promoter’s sales until the staff switches them on', async () => {
+it('stops a manager’s notifications, and stops a promoter’s sales emails until staff re-enable them', async () => {
   await write(person('olga', { presenter: 'Northlight' }))
   for (const [kind, username] of [
     ['staff', 'manager'],

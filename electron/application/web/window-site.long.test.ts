@@ -40,7 +40,7 @@ async function started(...args: string[]) {
   return { page, [Symbol.asyncDispose]: launched.close }
 }
 
-it('makes every page of a start with --window the audience’s, and opens no page of the staff beside it', async () => {
+it('serves only kiosk pages when started with --window, and opens no staff page alongside them', async () => {
   await using till = await started('--window')
   expect(await till.page.audience.welcome()).toMatchObject({ at: 'foyer', prints: false })
   const setUp = till.page.session.setUp({ ...admin, operationId: newId() })
@@ -48,7 +48,7 @@ it('makes every page of a start with --window the audience’s, and opens no pag
   await expect(launchWith()).rejects.toThrow('with --window: end it')
 })
 
-it('serves the window in the network only if an admin allows it, without devices and to few pages of a device', async () => {
+it('serves the kiosk on the network only if an admin allows it, without peripherals and with few pages per device', async () => {
   await using till = await started()
   const { session, settings, venueServer } = till.page
   await session.setUp({ ...admin, operationId: newId() })

@@ -12,24 +12,24 @@ import { forAudience, type PageFiles } from './serving/page-files'
 import { serveFiles } from './serving/serve-files'
 import { refuse, serveSockets } from './serving/serve-sockets'
 
-/** How many pages may be open: of one device, and of all. */
+/** The maximum number of open pages, per device and in total. */
 const pagesAtMost = { ofOne: 4, ofAll: 200 }
-/** A hundred seats, chosen one by one, fit. */
+/** Large enough for a hundred individually chosen seats. */
 const messageBytesMax = 64 * 1024
-/** A phone that has left the venue counts as away after twice this time at most. */
+/** A phone that has left the venue is detected within twice this time. */
 const pingEveryMs = 15_000
 
 const isOwnPage = ({ host, origin }: IncomingHttpHeaders) =>
   origin === `http://${host}` || origin === `https://${host}`
 
-/** Whoever reaches the server may look. Only the window's own page may connect, and no page of another site. */
+/** Anyone who can reach the server may fetch the files. Only the kiosk's own page may connect, not pages from other sites. */
 const access: WebAccessGuard = {
   toFiles: () => undefined,
   toSocket: headers => (isOwnPage(headers) ? undefined : 'wrong-origin'),
   proofFor: () => undefined,
 }
 
-/** The kiosk for browsers in the venue's network. */
+/** The kiosk for browsers on the venue's network. */
 export function windowSite(services: Services, files: PageFiles, log: Log): Site {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax })
   const pagesOf = audiencePages(services, log)

@@ -46,7 +46,7 @@ const watched: TestCluster['connection'] = (...wanted) => {
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const toCash = { method: 'cash' as const }
 describe('a refund', () => {
-  it('gives the tickets back for sale, and their money', async () => {
+  it('puts the tickets back on sale and refunds their price', async () => {
     const step = await sellSeats(north, 0, 1)
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     const order = await north.selling.refund(north.seller, refund)
@@ -56,7 +56,7 @@ describe('a refund', () => {
     await sellSeats(south, 0)
   })
 
-  it('is one refund, however often it is asked for', async () => {
+  it('is idempotent', async () => {
     const step = await sellSeats(north, 0)
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     const asked = Array.from({ length: 5 }, () => north.selling.refund(north.seller, refund))
@@ -64,7 +64,7 @@ describe('a refund', () => {
     expect((await north.selling.refund(north.seller, refund)).refunds).toHaveLength(1)
   })
 
-  it('gives back no more than was paid, nothing twice, and nothing of another order', async () => {
+  it('never refunds more than was paid, anything twice, or anything from another order', async () => {
     const step = await sellSeats(north, 0, 1)
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     const again = (change: object) =>
@@ -78,7 +78,7 @@ describe('a refund', () => {
     expect(await again({ orderId: newId() })).toBe('NOT_FOUND')
   })
 
-  it('happens once when two terminals do it at the same moment', async () => {
+  it('happens once when two terminals make it concurrently', async () => {
     const step = await sellSeats(north, 0)
     await south.caughtUp()
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
@@ -89,7 +89,7 @@ describe('a refund', () => {
     expect(outcomes.sort()).toEqual(['NOT_ITS_TICKETS', 'none'])
   })
 
-  it('whose answer is lost is told as done, and was done once', async () => {
+  it('whose response is lost is reported as done, and is applied once', async () => {
     const step = await sellSeats(north, 0)
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     beforeNext = () => proxy.dropNextAnswer()
@@ -99,7 +99,7 @@ describe('a refund', () => {
     expect((await asked).refunds).toHaveLength(1)
   })
 
-  it('that was given up is not done, though its message comes late', async () => {
+  it('that was abandoned is not applied, even if its request arrives late', async () => {
     const step = await sellSeats(north, 0)
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     beforeNext = () => proxy.stall('requests')
@@ -107,7 +107,7 @@ describe('a refund', () => {
       kind: 'outcome-unknown',
     })
     const fresh = await venue.start('T01', { dataDir: north.dataDir })
-    // The terminal's start fences off the step that was left open.
+    // Restarting the terminal fences off the pending step.
     expect(await fresh.selling.settleStep(step)).toBeUndefined()
     await proxy.resume()
     await fresh.caughtUp()
@@ -117,7 +117,7 @@ describe('a refund', () => {
 })
 
 describe('a void', () => {
-  it('undoes a sale, each payment the way it came', async () => {
+  it('reverses a sale, refunding each payment by its original method', async () => {
     await openGift('G1', 30_00)
     const { amountMinor, ...sale } = await holdSeats(north, 0, 1)
     const gift = { method: 'gift' as const, code: 'G1', amountMinor: 30_00 }
@@ -132,7 +132,7 @@ describe('a void', () => {
   })
 })
 
-it('is refused, or takes a yes, when the time that the venue gives for it is over', async () => {
+it('is refused or needs approval once the venue’s time limit has passed', async () => {
   const text = keyspace.config.selling.encode({ holdTtlMs: 600_000, voidWithinMs: 0, correctWithinMs: 0 })
   const { revision } = await venue.keys.txn({
     compare: [],
@@ -153,7 +153,7 @@ describe('an exchange', () => {
     return { ...step, from: from.map(place), basketId, to: toCash }
   }
 
-  it('takes more and is paid for it, or takes less and gives back', async () => {
+  it('charges the difference for dearer tickets, and refunds it for cheaper ones', async () => {
     const step = await sellSeats(north, 0)
     const more = await exchange(step, [0], [1, 2])
     const upgraded = await north.selling.exchange(north.seller, { ...more, payments: cash(hall.adultMinor) })
@@ -169,7 +169,7 @@ describe('an exchange', () => {
     expect(await Promise.all([1, 2, 3].map(stateOf))).toEqual(['free', 'free', 'sale'])
   })
 
-  it('goes back to a seat that the order had given back', async () => {
+  it('can return to a seat that the order previously gave up', async () => {
     const step = await sellSeats(north, 0, 1)
     const refund = { ...step, places: [place(0)], amountMinor: hall.adultMinor, to: toCash }
     await north.selling.refund(north.seller, refund)
@@ -179,7 +179,7 @@ describe('an exchange', () => {
     expect([await stateOf(0), await stateOf(1)]).toEqual(['sale', 'free'])
   })
 
-  it('changes nothing when the money is wrong, or the basket is gone', async () => {
+  it('changes nothing if the amount is wrong or the basket no longer exists', async () => {
     const step = await sellSeats(north, 0)
     const wrong = await exchange(step, [0], [1, 2])
     expect(await codeOf(north.selling.exchange(north.seller, { ...wrong, payments: [] }))).toBe(
@@ -192,7 +192,7 @@ describe('an exchange', () => {
   })
 })
 
-it('swaps the places of two orders, and each keeps what it paid', async () => {
+it('swaps the places of two orders, leaving the amount each paid unchanged', async () => {
   const [first, second] = [await sellSeats(north, 0), await sellSeats(south, 5)]
   await north.selling.swap(north.seller, {
     ...first,
@@ -207,7 +207,7 @@ it('swaps the places of two orders, and each keeps what it paid', async () => {
   expect([await ownerOf(0), await ownerOf(5)]).toEqual([second.orderId, first.orderId])
 })
 
-it('books a payment to the method it was made by', async () => {
+it('reassigns a payment to the method actually used', async () => {
   const step = await sellSeats(north, 0)
   const correction = { ...step, paymentId: `${step.orderId}.1`, method: 'card' as const }
   const order = await north.selling.correctPayment(north.seller, correction)
@@ -216,7 +216,7 @@ it('books a payment to the method it was made by', async () => {
   ])
 })
 
-it('refuses an id that already is another sale, and names it', async () => {
+it('refuses an id that already belongs to another sale, and identifies that sale', async () => {
   const step = await sellSeats(north, 0)
   const { amountMinor, basketId } = await holdSeats(north, 1)
   const second = { basketId, orderId: step.orderId, payments: cash(amountMinor) }

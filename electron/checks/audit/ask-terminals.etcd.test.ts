@@ -13,7 +13,7 @@ import { workerCluster } from '../../tools/testing/worker-cluster'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
 
-/** Publishes a terminal's presence and makes it answer proofs. @returns a way to stop it */
+/** Publishes a terminal's presence and makes it respond to integrity checks. @returns a function that stops it */
 async function present({ connection, replica, id: terminalId }: TestTerminal) {
   const { close } = await keepPresence({
     connection,
@@ -31,7 +31,7 @@ async function present({ connection, replica, id: terminalId }: TestTerminal) {
   }
 }
 
-it('names the terminal that shows something else than the cluster has, and the one that does not answer', async () => {
+it('reports a terminal that disagrees with the cluster, and one that does not respond', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)

@@ -8,20 +8,20 @@ import { gather } from './gather'
 import type { AuditViolation } from './rule'
 import { terminalCounts } from './rules/terminal-counts'
 
-/** The keys of a proof that crashed expire after this time. */
+/** The keys of a crashed integrity check expire after this time. */
 const leaseTtlSeconds = 30
-/** A hanging node costs one try, and so does a leader election. */
+/** A hung node uses up one attempt, and so does a leader election. */
 const triesAtMost = 5
 
 /** What every running terminal shows at one revision. */
 export interface ShownEverywhere {
   revision: number
   shown: StoredShown[]
-  /** Terminals that run and did not answer. */
+  /** Running terminals that did not respond. */
   silent: string[]
 }
 
-/** @param violations what the audit of that revision found */
+/** @param violations the violations found by the audit of that revision */
 export function compared(
   { shown, silent }: ShownEverywhere,
   violations: readonly AuditViolation[],
@@ -35,10 +35,10 @@ export function compared(
 }
 
 /**
- * Asks every running terminal which places it shows as taken. The question is a key, so all terminals see it at the
- * same revision. Question and answers are deleted before this returns.
- * @returns undefined if the store is too full for the question
- * @throws ClusterFailure when the question cannot be written
+ * Asks every running terminal which places it shows as taken. The query is written as a key, so all terminals see it at
+ * the same revision. The query and its answers are deleted before this returns.
+ * @returns undefined if the store is too full to write the query
+ * @throws ClusterFailure if the query cannot be written
  */
 export async function askTerminals(connection: Connection, log: Log): Promise<ShownEverywhere | undefined> {
   for (let tries = 1; ; tries++) {
@@ -46,7 +46,7 @@ export async function askTerminals(connection: Connection, log: Log): Promise<Sh
       return await askOnce(connection, log)
     } catch (error) {
       if (error instanceof ClusterFailure && error.reason === 'no-space') return undefined
-      // The connection never retries a write. Retrying here is safe, because each try asks a new question.
+      // The connection never retries a write. Retrying here is safe, because each attempt writes a new query.
       const mayPass = error instanceof ClusterFailure && error.kind !== 'refused' && !needsMending(error)
       if (!mayPass || tries === triesAtMost) throw error
     }

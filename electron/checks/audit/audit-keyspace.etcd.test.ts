@@ -53,13 +53,13 @@ async function expectFound(of: StoredKeyValues, { plant, found }: Corruption): P
   for (const { detail } of violations) expect(detail).not.toBe('')
 }
 
-describe('what an audit finds nothing wrong with', () => {
-  it('is what terminals wrote while they sold', async () => {
+describe('an audit finds no violations in', () => {
+  it('the data that terminals wrote while selling', async () => {
     const { connection } = await copy()
     expect(await auditKeyspace(connection)).toMatchObject({ orders: 4, claims: 10, violations: [] })
   })
 
-  it('is every revision of a venue in which two terminals are selling', async () => {
+  it('any revision of a venue in which two terminals are selling', async () => {
     const cluster = await workerCluster()
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
@@ -89,7 +89,7 @@ describe('what an audit finds nothing wrong with', () => {
     expect(await auditKeyspace(connection)).toMatchObject({ orders: 20, claims: 40, violations: [] })
   })
 
-  it('is the demo, and what is sold in it', async () => {
+  it('the demo, including sales made in it', async () => {
     const connection = (await workerCluster()).connection()
     await loadDemo({ connection, now: Date.now(), seed: 1, log })
     const { keys, orders, violations } = await auditKeyspace(connection)
@@ -99,7 +99,7 @@ describe('what an audit finds nothing wrong with', () => {
     expect(keys).toBeGreaterThan(10_000)
   })
 
-  it('is a published hall, and the blocks that a performance gets from its plan', async () => {
+  it('a published hall, and the blocks that a performance inherits from its plan', async () => {
     const cluster = await workerCluster()
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
@@ -114,13 +114,13 @@ describe('what an audit finds nothing wrong with', () => {
     expect(await auditKeyspace(connection)).toMatchObject({ claims: 3, violations: [] })
   })
 
-  it.each(harmless)('is %s', (_, plant) => expectFound(business, { plant: plant(business), found: [] }))
+  it.each(harmless)('%s', (_, plant) => expectFound(business, { plant: plant(business), found: [] }))
 
-  it.each(harmlessToDrawers)('is %s', (_, plant) =>
+  it.each(harmlessToDrawers)('%s', (_, plant) =>
     expectFound(withDrawers, { plant: plant(withDrawers), found: [] }),
   )
 
-  it('is an empty keyspace', async () => {
+  it('an empty keyspace', async () => {
     const connection = (await workerCluster()).connection()
     expect(await auditKeyspace(connection)).toMatchObject({ keys: 0, orders: 0, claims: 0, violations: [] })
   })
@@ -131,19 +131,19 @@ describe('an audit', () => {
 
   it.each(corruptDrawers)('finds %s', (_, corrupt) => expectFound(withDrawers, corrupt(withDrawers)))
 
-  it('is shown to find what is against every rule that a cluster lets be broken', () => {
+  it('has a test for every rule that can be broken on a real cluster', () => {
     const broken = [
       ...corruptions.map(([, corrupt]) => corrupt(business)),
       ...corruptDrawers.map(([, corrupt]) => corrupt(withDrawers)),
     ].flatMap(({ found }) => found.map(line => line.split(' ')[0]))
-    // Two rules cannot be broken here. etcd deletes a lease together with its keys: see leases.test.ts. The terminals'
-    // counts are not in the keyspace: see audit-command.etcd.test.ts.
+    // Two rules cannot be broken here. etcd deletes a lease together with its keys (see leases.test.ts), and the
+    // terminals' counts are not in the keyspace (see audit-command.etcd.test.ts).
     expect([...new Set([...broken, 'lease-over', 'terminal-counts'])].sort()).toEqual(
       [...sentences.keys()].sort(),
     )
   })
 
-  it('reads what it is asked for: now, or as it was', async () => {
+  it('reads either the current revision or a requested earlier one', async () => {
     const { connection } = await copy()
     const before = await auditKeyspace(connection)
     await connection.txn({ compare: [], success: [remove(seatKey(1))] })
@@ -156,7 +156,7 @@ describe('an audit', () => {
     })
   })
 
-  it('takes a basket of the past for good whose lease has ended since', async () => {
+  it('accepts a basket at a past revision even if its lease has since expired', async () => {
     const { connection, leaseId } = await copy()
     const before = await auditKeyspace(connection)
     await connection.leases.revoke(leaseId)
@@ -167,7 +167,7 @@ describe('an audit', () => {
     })
   })
 
-  it('says that a revision is no longer there', async () => {
+  it('reports that a revision is no longer available', async () => {
     const { connection } = await copy()
     const key = `user:${newId()}`
     const { revision } = await connection.txn({ compare: [], success: [put(key, '')] })

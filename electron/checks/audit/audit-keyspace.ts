@@ -9,48 +9,48 @@ import { leftOpenOf } from './reading/restore-notes'
 import { type AuditViolation, violationsOf } from './rule'
 import { keyspaceRules } from './rules'
 
-/** What an audit found. */
+/** The result of an audit. */
 export interface AuditResult {
   /** The revision at which everything was read. */
   revision: number
   keys: number
   /** How long reading and checking took. */
   seconds: number
-  /** Tombstones of tries that were given up are not counted. */
+  /** Excludes the tombstones of abandoned attempts. */
   orders: number
   claims: number
   baskets: number
   /** How many order, receipt and invoice numbers the terminals have issued. */
   numbers: number
-  /** Audit records. */
+  /** The number of audit records. */
   records: number
   purchases: number
-  /** Payments less refunds of all sold orders, by currency, in minor units. The reports show the same sums. */
+  /** Payments less refunds for all sold orders, by currency, in minor units. The reports show the same totals. */
   kept: Record<string, number>
   violations: AuditViolation[]
-  /** `populate` runs or was stopped, which explains violations among its orders. */
+  /** Whether `populate` is running or was interrupted, which would explain violations in its orders. */
   isHalfFilled?: boolean
-  /** Absent for a backup: the cluster that it is tried in is new to every till. */
+  /** Absent for a backup, because no till has ever used the temporary cluster in which it is verified. */
   leftOpen?: LeftOpen | undefined
 }
 
-/** How a caller follows an audit, and slows it down. */
+/** Lets a caller track an audit's progress and throttle it. */
 export interface AuditPace {
-  /** Called after each page with the number of keys read so far, and of all keys. */
+  /** Called after each page with the number of keys read so far and the total. */
   onProgress?(keys: number, total: number): void
   giveWay?: GiveWay | undefined
 }
 
 /**
- * Reads the whole namespace at one revision (default: the newest) and checks every rule. It shares only key names and
+ * Reads the whole namespace at one revision (default: the latest) and checks every rule. It shares only key names and
  * value schemas with the code that wrote the data. It needs less than a kilobyte of memory per key.
- * @throws ClusterFailure `compacted` when the cluster has forgotten that revision.
+ * @throws ClusterFailure `compacted` if that revision has been compacted
  */
 export async function auditKeyspace(
   connection: Connection,
   options: AuditPace & {
     revision?: number | undefined
-    /** What terminals show at that revision. */
+    /** The state that the terminals show at that revision. */
     shown?: readonly StoredShown[]
   } = {},
 ): Promise<AuditResult> {

@@ -1,6 +1,6 @@
 /**
  * Checks a backup in a separate, low-priority process, so that restoring and auditing a large venue does not slow down
- * selling. The process ends after one backup, or with the application.
+ * sales. The process exits after one backup, or when the application does.
  */
 import { MessageError, messageIn } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/etcd/backup/failure'

@@ -8,14 +8,14 @@ import type { Log } from '../../platform/logging/log'
 import { type AuditPace, type AuditResult, auditKeyspace } from './audit-keyspace'
 import { readVenueInBackup, type VenueInBackup } from './venue-marks'
 
-/** What is needed to try a backup out. */
+/** The details needed to verify a backup. */
 export interface BackupToCheck {
   path: string
   binary: EtcdBinary
   namespace: string
   /** The credentials of `root`, if the cluster has users. */
   credentials: Credentials | undefined
-  /** It was taken just now, and is written again without whatever the venue has erased. */
+  /** Whether the backup has just been taken. If so, it is rewritten without the data that the venue has erased. */
   isNew?: boolean
 }
 

@@ -7,7 +7,7 @@ import { askProcess } from '../../platform/processes/ask-process'
 import type { BackupToCheck } from './check-backup'
 import type { VenueInBackup } from './venue-marks'
 
-/** What was in a backup that could be restored; `violations` counts the rules' findings in it. */
+/** The contents of a restorable backup. `violations` is the number of rule violations found in it. */
 export interface CheckedBackup {
   revision: number
   keys: number
@@ -17,16 +17,16 @@ export interface CheckedBackup {
 }
 
 export interface CheckQuestion extends BackupToCheck {
-  /** The venue to whose sales the check gives way. */
+  /** The live venue, whose sales take priority over the check. */
   beside?: Connection['access'] | undefined
 }
 
-/** What the process answers. */
+/** The process's response. */
 export type CheckAnswer = { found: CheckedBackup } | { problem: { reason: BackupProblem; message: Message } }
 
 /**
- * Tries a backup out in a process of its own.
- * @param signal ends that process
+ * Verifies a backup in a separate process.
+ * @param signal stops that process
  * @throws BackupFailure
  */
 export const checkBackupAside = (

@@ -40,7 +40,7 @@ async function exchange(orderId: string, from: number, wanted: ReturnType<typeof
   return till.selling.exchange(till.seller, { ...step, to: { method: 'cash' } })
 }
 
-describe('what was handed over in cash', () => {
+describe('the cash tendered', () => {
   const correction = ({ orderId }: Order, tenderedMinor: number, more: object = {}) =>
     till.selling.correctTendered(till.seller, {
       orderId,
@@ -51,7 +51,7 @@ describe('what was handed over in cash', () => {
       ...more,
     })
 
-  it('is re-entered: what was paid stays, and the trail says from what to what, and why', async () => {
+  it('can be corrected without changing the amount paid, and the audit trail records both values and the reason', async () => {
     const order = await sold([0], 100_00)
     const after = await correction(order, 50_00)
     expect(after.payments).toMatchObject([
@@ -70,14 +70,14 @@ describe('what was handed over in cash', () => {
     })
   })
 
-  it('is re-entered once, however often it is asked for', async () => {
+  it('is corrected only once, however often the request is repeated', async () => {
     const order = await sold([0], 100_00)
     const operationId = newId()
     const asked = Array.from({ length: 5 }, () => correction(order, 50_00, { operationId }))
     for (const after of await Promise.all(asked)) expect(after.steps).toHaveLength(1)
   })
 
-  it('is no less than it paid, is cash, and only while the day is not counted', async () => {
+  it('can be corrected only for a cash payment, to at least the amount paid, and before the day is counted', async () => {
     const order = await sold([0])
     expect(await codeOf(correction(order, hall.adultMinor - 1))).toBe('PAYMENT_WRONG')
     expect(await codeOf(correction(order, hall.adultMinor, { paymentId: 'another' }))).toBe('NOT_FOUND')
@@ -95,10 +95,10 @@ describe('what was handed over in cash', () => {
   })
 })
 
-describe('the paper of a ticket that came by an exchange', () => {
+describe('the issue number of an exchanged ticket', () => {
   const issueAt = (order: Order, slot: number) => keptLines(order).find(line => line.slot === slot)?.issue
 
-  it('is the first of its place, and a later one where the order had that place before', async () => {
+  it('is the first for its place, or a later one if the order had that place before', async () => {
     const { orderId } = await sold([0])
     const moved = await exchange(orderId, 0, seats(1))
     expect(issueAt(moved, 1)).toBeUndefined()
@@ -106,7 +106,7 @@ describe('the paper of a ticket that came by an exchange', () => {
     expect(issueAt(await exchange(orderId, 0, seats(1)), 1)).toBe(3)
   })
 
-  it('is a later one after a swap, and after a swap back again', async () => {
+  it('increases after a swap, and again after swapping back', async () => {
     const [one, other] = [await sold([0]), await sold([5])]
     const swap = (from: number, to: number) =>
       till.selling.swap(till.seller, {

@@ -16,7 +16,7 @@ async function sell({ selling, seller }: TestTerminal, slot: number) {
   await selling.commit(seller, { ...sale, payments: cash(smallVenue.hall.adultMinor) })
 }
 
-/** Sells as the first builds did, whose audit records had no numbers. */
+/** Sells as the earliest builds did, writing audit records without numbers. */
 async function sellWithoutNumbers(till: TestTerminal, slot: number) {
   const { auditLog } = till
   const { record: today } = auditLog
@@ -36,7 +36,7 @@ async function sellWithoutNumbers(till: TestTerminal, slot: number) {
   auditLog.record = today
 }
 
-it('holds a rule for each till from the revision at which that till first wrote its evidence', async () => {
+it('applies a rule to each till from the revision at which that till first wrote the required evidence', async () => {
   const [updated, older] = [await venue.start('T01'), await venue.start('T02')]
   await sellWithoutNumbers(updated, 0)
   await sellWithoutNumbers(updated, 1)

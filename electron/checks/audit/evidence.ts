@@ -12,12 +12,12 @@ type EvidenceName = keyof typeof shownBy
 
 export class Evidence {
   /**
-   * The revision from which evidence is due, by name and terminal. 0 if the terminal's first record has the evidence,
-   * Infinity while no record has it.
+   * The revision from which evidence is required, by name and terminal. It is 0 if the terminal's first record has the
+   * evidence, and Infinity if no record has it yet.
    */
   readonly #since = new Map<string, number>()
 
-  /** Takes each terminal's records in their order. */
+  /** Must be called with each terminal's records in order. */
   note(record: AuditRecord, revision: number): void {
     for (const [name, isShown] of Object.entries(shownBy)) {
       const key = `${name} ${record.terminalId}`
@@ -27,7 +27,7 @@ export class Evidence {
     }
   }
 
-  /** Whether what the terminal wrote at `revision` must have this evidence. */
+  /** Whether data written by the terminal at `revision` must have this evidence. */
   isDue(name: EvidenceName, terminalId: string, revision: number): boolean {
     return revision >= (this.#since.get(`${name} ${terminalId}`) ?? 0)
   }

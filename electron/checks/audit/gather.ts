@@ -3,10 +3,10 @@ import { mirror } from '../../cluster/etcd/watch'
 import type { Decoded } from '../../data/keyspace'
 import type { Log } from '../../platform/logging/log'
 
-/** A till answers as soon as its watch brings the question; one that needs longer is behind. */
+/** A till responds as soon as its watch delivers the query, so one that takes longer is lagging. */
 const answerWithinMs = 3_000
 
-/** The tills' answers to a question by terminal, as soon as all `awaited` are there or the time is over. */
+/** Collects the tills' answers to a query, by terminal. Resolves when all `awaited` tills have responded, or on timeout. */
 export function gather<Answer extends { terminalId: string }>(
   { connection, log }: { connection: Connection; log: Log },
   kind: { prefix(questionId: string): string; decode(text: string): Decoded<Answer> },

@@ -11,8 +11,8 @@ import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { auditKeyspace } from './audit-keyspace'
 
 /*
- * A gift card pays a part, and a card device the rest. That part stays deducted from the gift card until the device's
- * final answer, and no sequence of messages debits or credits it twice.
+ * A gift card pays part of the total and a card terminal pays the rest. The gift card stays debited until the card
+ * terminal's final response, and no sequence of messages debits or credits it twice.
  */
 
 const { hall } = smallVenue
@@ -20,7 +20,7 @@ const giftMinor = 10_00
 
 const venue = venueForEachTest()
 let till: TestTerminal
-/** How many of the next transactions are applied but not answered. `aheadMs` advances the clock to prevent retries. */
+/** How many of the next transactions are applied without a response. `aheadMs` advances the clock to prevent retries. */
 let unanswered: number
 let patient: boolean
 let aheadMs: number
@@ -76,14 +76,14 @@ async function begun() {
   return stepOn(sale)
 }
 
-/** The card is the second of the payments. */
+/** The card is the second payment. */
 const stepOn = ({ orderId }: { orderId: string }) => ({
   orderId,
   operationId: newId(),
   paymentId: `${orderId}.2`,
 })
 
-it('is taken when the payment begins, so that nobody spends it while the device is asked', async () => {
+it('is debited when the payment begins, so that it cannot be spent while the card terminal is pending', async () => {
   await begun()
   expect(await balance()).toBe(0)
   expect((await auditKeyspace(venue.keys)).violations).toEqual([])
@@ -93,7 +93,7 @@ it('is taken when the payment begins, so that nobody spends it while the device 
   })
 })
 
-it('stays taken when the card is charged, and comes back with a void', async () => {
+it('stays debited when the card is charged, and is credited by a void', async () => {
   const step = await begun()
   const sold = await till.selling.settlePayment(till.seller, { ...step, by: 'device', outcome: 'charged' })
   expect(sold).toMatchObject({ status: 'sold', payments: [{ status: 'captured' }, { status: 'captured' }] })
@@ -105,7 +105,7 @@ it('stays taken when the card is charged, and comes back with a void', async () 
 it.each([
   ['not-charged', 'declined'],
   ['refund-due', 'refund-due'],
-] as const)('is credited when the word is %s', async (outcome, card) => {
+] as const)('is credited when the outcome is %s', async (outcome, card) => {
   const step = await begun()
   const order = await till.selling.settlePayment(till.seller, { ...step, by: 'device', outcome })
   expect(order).toMatchObject({ status: 'released', payments: [{ status: 'declined' }, { status: card }] })
@@ -115,7 +115,7 @@ it.each([
   expect(await balance()).toBe(giftMinor)
 })
 
-it('is taken once, and credited once, when every answer is lost and asked for again', async () => {
+it('is debited once and credited once when every response is lost and the request is retried', async () => {
   const sale = await held(0)
   unanswered = 1
   await till.selling.beginPayment(till.seller, sale)
@@ -126,7 +126,7 @@ it('is taken once, and credited once, when every answer is lost and asked for ag
   expect(await balance()).toBe(giftMinor)
 })
 
-it('is where the order says, once a step without an answer is settled', async () => {
+it('matches the order once a step with an unknown outcome is settled', async () => {
   const sale = await held(0)
   patient = false
   unanswered = 1
@@ -145,9 +145,9 @@ it('is where the order says, once a step without an answer is settled', async ()
   expect(await balance()).toBe(giftMinor)
 })
 
-it('looks again at a card that somebody else moves between the reading and the word', async () => {
+it('rereads a gift card that changes between the read and the settlement', async () => {
   const step = await begun()
-  // Somebody tops up the gift card at this very moment.
+  // Simulate a concurrent top-up of the gift card.
   const text = keyspace.gift.encode({ balanceMinor: 5_00, issuedMinor: giftMinor + 5_00, currency: 'EUR' })
   beforeNext = async () => {
     await venue.keys.txn({ compare: [], success: [put(keyspace.gift.key('G1'), text)] })

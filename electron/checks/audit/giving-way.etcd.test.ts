@@ -7,7 +7,7 @@ import { auditKeyspace } from './audit-keyspace'
 import { givingWay, usualWay } from './giving-way'
 import { keyspaceRules } from './rules'
 
-/** Works in steps, and lets `meanwhile` write before each. @returns for each step, whether the work rested after it */
+/** Works in steps, writing `meanwhile` before each one. @returns for each step, whether the work paused after it */
 async function rests(meanwhile: string, way: Partial<typeof usualWay>): Promise<boolean[]> {
   const venue = (await workerCluster()).connection()
   const range = vi.fn(venue.range)
@@ -26,20 +26,20 @@ async function rests(meanwhile: string, way: Partial<typeof usualWay>): Promise<
 
 const sale = keyspace.ledger.key('T01')
 
-it('rests between steps once it has seen a till sell', async () => {
+it('pauses between steps once it has seen a till make a sale', async () => {
   expect(await rests(sale, {})).toEqual([false, false, true, true])
 })
 
-it('does not rest in a venue whose tills only show that they run', async () => {
+it('does not pause when the tills only send heartbeats', async () => {
   expect(await rests(keyspace.presence.key('T01'), {})).toEqual([false, false, false, false])
 })
 
-it('holds up neither short work, nor work that has rested long enough', async () => {
+it('delays neither short work nor work that has already paused for long enough', async () => {
   expect(await rests(sale, { afterMs: 600_000 })).toEqual([false, false, false, false])
   expect(await rests(sale, { restsAtMostMs: 1 })).toEqual([false, false, true, false])
 })
 
-it('is asked by an audit after each page and each rule', async () => {
+it('is called by an audit after each page and each rule', async () => {
   const giveWay = vi.fn(async () => {})
   await auditKeyspace((await workerCluster()).connection(), { giveWay })
   expect(giveWay).toHaveBeenCalledTimes(1 + keyspaceRules.length)

@@ -2,22 +2,22 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 
-/** Long work calls this between its steps. It resolves when the work may go on. */
+/** Long-running work calls this between steps. It resolves when the work may continue. */
 export type GiveWay = () => Promise<void>
 
 export const usualWay = {
-  /** Short work is not held up. */
+  /** Short work is never delayed. */
   afterMs: 10_000,
-  /** The venue counts as selling for so long after a till's last record. */
+  /** The venue is considered to be selling for this long after a till's last record. */
   sellsForMs: 60_000,
   restsPerWork: 3,
-  /** All rests together. etcd keeps the revision that is being read for an hour. */
+  /** The limit for all pauses combined. etcd keeps the revision being read for an hour. */
   restsAtMostMs: 10 * 60_000,
 }
 
 /**
- * Lets long work rest while the venue sells. A low priority is not enough: the work shares caches and memory with the
- * till, and the node that serves it has the usual priority.
+ * Throttles long-running work while the venue is selling. Low priority alone is not enough, because the work shares
+ * caches and memory with the till, and the node serving it runs at normal priority.
  */
 export function givingWay(venue: Pick<Connection, 'range'>, way = usualWay): GiveWay {
   const prefix = keyspace.ledger.prefix()
@@ -35,7 +35,7 @@ export function givingWay(venue: Pick<Connection, 'range'>, way = usualWay): Giv
   }
 
   return async () => {
-    // A venue that does not answer sells nothing, and the work does not wait for it.
+    // An unreachable venue is not selling, so the work does not wait for it.
     look().catch(() => {})
     const now = performance.now()
     const isInTheWay = now - startedAt > way.afterMs && now - soldAt < way.sellsForMs

@@ -6,8 +6,8 @@ import type { Facts } from './reading/facts'
 const patienceMs = 5_000
 
 /**
- * Finds expired leases whose baskets or holds still exist. A lease that expired after the keys were read, and took its
- * keys with it, is fine.
+ * Finds expired leases whose baskets or holds still exist. A lease that expired after the keys were read, and whose keys
+ * were deleted with it, is not a violation.
  */
 export async function findLeasesOver(
   connection: Connection,

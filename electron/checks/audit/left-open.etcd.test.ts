@@ -16,7 +16,7 @@ import { openSmallVenue } from '../../tools/testing/venue'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 import { auditKeyspace } from './audit-keyspace'
 
-it('names what is undecided, a skipped Z number, and cash whose shift does not exist', async () => {
+it('reports unresolved conflicts, a skipped Z number, and cash whose shift does not exist', async () => {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   await openSmallVenue(keys)

@@ -4,7 +4,7 @@ import { put } from '../../cluster/etcd/txn'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 import { auditKeyspace } from './audit-keyspace'
 
-it('tells from its first page on how many keys there are in all', async () => {
+it('reports the total number of keys from the first page onwards', async () => {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   const all = limits.pageSize + 100

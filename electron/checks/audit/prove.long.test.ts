@@ -13,12 +13,12 @@ beforeAll(async () => {
 afterAll(() => cluster[Symbol.asyncDispose]())
 
 it.each(['follower', 'leader'])(
-  'proves the books while one node hangs, a %s and the one that is asked first',
+  'completes an integrity check when the first node contacted is a hung %s',
   async role => {
     const namespace = cluster.freshNamespace()
     const venue = cluster.connection(namespace)
     await openSmallVenue(venue)
-    // A fresh connection, as each proof has.
+    // Use a fresh connection, as every integrity check does.
     const connection = cluster.connection(namespace)
     const [first] = connection.endpoints
     const members = await venue.members()
@@ -36,7 +36,7 @@ it.each(['follower', 'leader'])(
   },
 )
 
-it('audits a full store, without asking the tills', async () => {
+it('audits a full store without querying the tills', async () => {
   const venue = cluster.connection()
   await openSmallVenue(venue)
   await venue.txn({ compare: [], success: [put('event:torn', '{')] })
@@ -45,7 +45,7 @@ it('audits a full store, without asking the tills', async () => {
   expect({ found, terminals }).toEqual({ found: { values: 1 }, terminals: undefined })
 })
 
-it('begins again when the cluster is compacted under it', async () => {
+it('restarts when the cluster is compacted during the check', async () => {
   const venue = cluster.connection()
   await openSmallVenue(venue)
   let compactedAt = 0
@@ -61,7 +61,7 @@ it('begins again when the cluster is compacted under it', async () => {
   expect(revision).toBeGreaterThanOrEqual(compactedAt)
 })
 
-it('reads on where a node hangs for all of a long deadline', async () => {
+it('keeps reading when a node hangs for the whole of a long deadline', async () => {
   const connection = cluster.connection()
   const [first] = connection.endpoints
   const hanging = cluster.nodes.find(({ endpoint }) => endpoint === first)

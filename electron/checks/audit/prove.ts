@@ -16,10 +16,10 @@ import { topics } from './topics'
 const toldPerTopic = 20
 
 /**
- * Asks every running terminal what it shows, and audits everything at that revision. A full store takes no question,
- * so then only the data is audited.
- * @param onProgress called with the number of keys read, and the total
- * @throws ClusterFailure when the cluster does not answer
+ * Asks every running terminal what it shows, and audits everything at that revision. If the store is full, the query
+ * cannot be written, so only the data is audited.
+ * @param onProgress called with the number of keys read and the total
+ * @throws ClusterFailure if the cluster is unreachable
  */
 export const prove: typeof proveOnce = (...asked) => fromTheNewest(() => proveOnce(...asked))
 

@@ -17,7 +17,7 @@ export interface AuditViolation {
 
 type AuditRuleName = keyof typeof coded.rule
 
-/** An invariant, checked by a pure function. The catalogue states it in one sentence, under its name. */
+/** An invariant, checked by a pure function. The catalogue has a one-sentence description under its name. */
 export interface AuditRule<Subject> {
   readonly name: AuditRuleName
   findings(subject: Subject): Iterable<RuleFinding>

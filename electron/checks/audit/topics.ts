@@ -23,7 +23,7 @@ import { chainRules, trailRules } from './rules/trail'
 import { venueRules } from './rules/venue'
 import { offerOrder } from './rules/waiting'
 
-/** The rules that answer each question of the proof. */
+/** The rules for each integrity check topic. */
 const rulesOf: Record<IntegrityCheckTopic, readonly { name: string }[]> = {
   places: [...placeRules, ...ownerRules],
   orders: [ownerClaim, ...pickupRules],
@@ -53,7 +53,7 @@ const rulesOf: Record<IntegrityCheckTopic, readonly { name: string }[]> = {
   terminals: [terminalCounts],
 }
 
-/** Which question a rule belongs to, by the rule's name. */
+/** The topic of each rule, by rule name. */
 export const topics: ReadonlyMap<string, IntegrityCheckTopic> = new Map(
   integrityCheckTopics.flatMap(topic =>
     rulesOf[topic].map(({ name }): [string, IntegrityCheckTopic] => [name, topic]),

@@ -7,7 +7,7 @@ import { readVenueInBackup } from './venue-marks'
 const venue = venueForEachTest({ audited: false })
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }
 
-it('does not take a record that is dated in the future for a backup’s last change', async () => {
+it('does not treat a future-dated record as a backup’s last change', async () => {
   for (const id of ['T01', 'T02'])
     await (await venue.start(id)).customers.create(manager, { username: `of-${id}`, name: 'Somebody' })
   const { kvs } = await venue.keys.range('audit:', 'audit;')

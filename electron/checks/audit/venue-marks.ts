@@ -5,15 +5,15 @@ import { auditPart } from '../../data/keyspace/audit-chain'
 
 const { era: restoreEpoch, terminal, event, ledger: sequences, audit, venue, config } = keyspace
 
-/** What tells one venue from another, in a cluster or in a backup. */
+/** The details that identify a venue, in a cluster or a backup. */
 export interface VenueMarks {
-  /** Absent below level 5. */
+  /** Absent before format version 5. */
   houseId?: string | undefined
   tills: StoredTerminal[]
   eventIds: string[]
 }
 
-/** Whose backup it is, and how far it goes. */
+/** Which venue a backup belongs to, and how recent its data is. */
 export interface VenueInBackup extends VenueMarks {
   name?: string | undefined
   /** The time of its last audit record. */
@@ -21,7 +21,7 @@ export interface VenueInBackup extends VenueMarks {
   ledgers: Record<string, { lastAudit: number; lastOrder: number }>
 }
 
-/** A venue whose tills were enrolled at other moments is another one. Without any till, it could be either. */
+/** Two venues differ if their tills were enrolled at different times. Without any tills, there is no way to tell. */
 export function isAnotherVenue(one: Omit<VenueMarks, 'eventIds'>, other: typeof one): boolean {
   if (one.houseId !== undefined && one.houseId === other.houseId) return false
   const isShared = ({ terminalId, enrolledAt }: StoredTerminal) =>
@@ -29,7 +29,7 @@ export function isAnotherVenue(one: Omit<VenueMarks, 'eventIds'>, other: typeof 
   return one.tills.length > 0 && other.tills.length > 0 && !one.tills.some(isShared)
 }
 
-/** A damaged value is the audit's matter, and is left out here. */
+/** Skips corrupt values, which the audit reports. */
 function readable<Value>(kind: { decode(text: string): Decoded<Value> }, kv?: { value: string }) {
   const decoded = kv && kind.decode(kv.value)
   return decoded?.ok ? decoded.value : undefined
@@ -65,7 +65,7 @@ export async function readVenueInBackup(copy: Connection): Promise<VenueInBackup
       copy.get(audit.key(till, auditPart(lastAudit))),
     ),
   )
-  // A wrong clock, or `populate`, dates records in the future.
+  // A wrong clock or `populate` can produce future-dated records.
   const times = lastRecords
     .flatMap(kv => readable(audit, kv)?.at ?? [])
     .filter(at => Date.parse(at) <= Date.now())

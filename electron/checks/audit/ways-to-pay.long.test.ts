@@ -25,7 +25,7 @@ const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const toCash = { method: 'cash' as const }
 
 describe('a gift card', () => {
-  it('pays once, when two tills race for the last of it', async () => {
+  it('pays only once when two tills race for its remaining balance', async () => {
     await openGift('G1', hall.adultMinor)
     const pay = async (terminal: TestTerminal, slot: number) => {
       const { amountMinor, ...sale } = await holdSeats(terminal, slot)
@@ -62,7 +62,7 @@ describe('a voucher', () => {
     expect(await usesOf('HALF')).toBe(1)
   })
 
-  it('is given back when its order is void, and when its last ticket is refunded', async () => {
+  it('gets its use back when its order is voided, or when its last ticket is refunded', async () => {
     await open('HALF', 1)
     const first = await pay(north, 0, 1)
     await north.selling.void(north.seller, first.step)
@@ -89,7 +89,7 @@ describe('a voucher', () => {
 describe('a reservation', () => {
   const until = () => new Date(Date.now() + 3_600_000).toISOString()
 
-  it('stands without a lease, is kept longer, and is collected at another terminal', async () => {
+  it('persists without a lease, can be extended, and is collected at another terminal', async () => {
     const { amountMinor, ...sale } = await holdSeats(north, 0)
     const { order } = await north.selling.reserve(north.seller, { ...sale, until: until(), buyer: 'ana' })
     expect(order).toMatchObject({ status: 'reserved', payments: [] })
@@ -111,7 +111,7 @@ describe('a reservation', () => {
     expect(await stateOf(0)).toBe('sale')
   })
 
-  it('is let go once, and can then be sold to anybody', async () => {
+  it('is released only once, and can then be sold to anyone', async () => {
     const { amountMinor: _, ...sale } = await holdSeats(north, 0)
     await north.selling.reserve(north.seller, { ...sale, until: until() })
     const step = { orderId: sale.orderId, operationId: newId(), why: 'let-go' as const }
@@ -121,7 +121,7 @@ describe('a reservation', () => {
     await sellSeats(south, 0)
   })
 
-  it('is refused for a time that has passed', async () => {
+  it('is refused if its deadline is in the past', async () => {
     const { amountMinor: _, ...sale } = await holdSeats(north, 0)
     const past = new Date(Date.now() - 1).toISOString()
     expect(await codeOf(north.selling.reserve(north.seller, { ...sale, until: past }))).toBe('IN_THE_PAST')
@@ -137,7 +137,7 @@ describe('a payment outside the drawer', () => {
     return { orderId: sale.orderId, operationId: newId(), paymentId: `${sale.orderId}.1` }
   }
 
-  it('never frees its seat by itself, and is sold on the device’s word', async () => {
+  it('never releases its seat automatically, and completes the sale when the device confirms', async () => {
     const step = await begun()
     const kv = await venue.keys.get(claimKey(place(0)))
     expect(kv?.leaseId).toBeUndefined()
@@ -152,7 +152,7 @@ describe('a payment outside the drawer', () => {
     expect(await stateOf(0)).toBe('sale')
   })
 
-  it('is settled on a supervisor’s word, and the trail says whose it was and how it is known', async () => {
+  it('can be settled by a supervisor, and the audit trail records who did so and on what evidence', async () => {
     const words = async (terminalId: string) => {
       const { kvs } = await venue.keys.range(keyspace.audit.prefix(terminalId), `audit:${terminalId};`)
       return kvs.flatMap(kv => keyspace.audit.read(kv).detail.lastWord ?? [])
@@ -171,7 +171,7 @@ describe('a payment outside the drawer', () => {
     expect(await words('T02')).toEqual([supervisor, supervisor])
   })
 
-  it('is let go when nothing was charged, and says what is due back when something was', async () => {
+  it('is released if nothing was charged, and shows the refund due if something was', async () => {
     const declined = await begun()
     const released = await north.selling.settlePayment(north.seller, {
       ...declined,

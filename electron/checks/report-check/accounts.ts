@@ -10,28 +10,28 @@ import { paidBackIn } from './money'
 import { addTo, type ReportedFigures } from './reported'
 
 /*
- * The second report check's accounts. The booking lines are transfers from one account to another; here each account is
- * worked out by itself, from what it stands for.
+ * The report check's independent accounts. The reports' journal entries are transfers between accounts, whereas here each
+ * account is calculated separately from its definition.
  */
 
-/** What is booked beside the orders. */
+/** Accounting data other than orders. */
 export interface VenueAccounts {
-  /** When each event begins now. */
+  /** The current start time of each event. */
   starts: ReadonlyMap<string, string>
   movements: readonly Movement[]
   closings: readonly Closing[]
   settlements: readonly Settlement[]
-  /** The oldest first. */
+  /** Oldest first. */
   closedMonths: readonly ClosedMonth[]
-  /** What managers put on gift cards; below zero what they took off. */
+  /** Amounts that managers added to gift cards. Deductions are negative. */
   issuedGifts: readonly { at: string; currency: string; amountMinor: number }[]
 }
 
-/** A debit is above zero. `rate` is that of the tax in the amount. */
+/** Debits are positive. `rate` is the rate of the tax included in the amount. */
 type AccountPosting = [day: string, account: Account, minor: number, rate?: number]
 type AccountingDayResolver = (dated: EntryTime) => string
 
-/** The balance of each account, day and rate, and what is owed; with `until`, only what was owed after that day. */
+/** The balance for each account, day and rate, plus liabilities. With `until`, only the liabilities at the end of that day. */
 export function accountFigures(
   orders: readonly Order[],
   venue: VenueAccounts,
@@ -53,7 +53,7 @@ export function accountFigures(
   return figures
 }
 
-/** Closed months keep what was stored for them. The day after them gets the rest of what happened until then. */
+/** Closed months keep their stored lines. Any remaining difference for that period is posted to the first open day. */
 function withClosed(lines: AccountPosting[], { closedMonths }: VenueAccounts, currency: string): AccountPosting[] {
   const last = closedMonths.at(-1)
   if (!last) return lines
@@ -79,7 +79,7 @@ const ofMethod: Record<string, Account> = {
   agency: 'agencies',
 }
 
-/** Money as it came and went, the deposits that the venue holds, and what it has to give back. */
+/** Money received and paid out, deposits held by the venue, and refunds due. */
 function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<AccountPosting> {
   const moved = (day: string, method: string, minor: number, roundingMinor = 0): AccountPosting[] => [
     [day, ofMethod[method] ?? 'otherMoney', minor + roundingMinor],
@@ -112,7 +112,7 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
   }
 }
 
-/** What was sold. A ticket is owed at the price that it was sold for, until it leaves or is performed. */
+/** Sales lines. A ticket is a liability at its sale price until it is returned or its performance takes place. */
 function* soldLines(order: Order, { starts }: VenueAccounts, dayOf: AccountingDayResolver): Generator<AccountPosting> {
   if (!wasPaid(order)) return
   const soldFor = new Map<TicketLine, number>()
@@ -161,7 +161,7 @@ function* venueLines(venue: VenueAccounts, currency: string, dayOf: AccountingDa
   }
 }
 
-/** What each count found beyond its float, its movements, and the cash that the orders now say it took. */
+/** Each count's discrepancy: the cash counted beyond the shift's float, its movements and the cash that its orders now show. */
 function* countLines(
   orders: readonly Order[],
   venue: VenueAccounts,

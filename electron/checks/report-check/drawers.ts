@@ -6,8 +6,8 @@ import type { Order } from '#shared/orders/order'
 import { moneyEntries } from './money'
 
 /*
- * The second report check's cash book. It reads no posting: the orders' shift marks and the movements say what each Z
- * report must show, and what must have gone between each tray and the safe.
+ * The report check's independent cash book. It reads no postings. Instead, it uses the orders' shift marks and the
+ * movements to derive each Z report and the transfers between each tray and the safe.
  */
 
 export interface Cash {
@@ -17,7 +17,7 @@ export interface Cash {
   drawers: readonly Drawer[]
 }
 
-/** One figure of a shift or a drawer, as its Z report or its shift says it, and as the orders and movements make it. */
+/** One figure for a shift or drawer, both as stated by its Z report or shift and as calculated from the orders and movements. */
 export interface CashFigure {
   currency: string
   report: 'z-report' | 'drawer'
@@ -65,7 +65,7 @@ function addZReports({ orders, movements, closings }: Cash, add: AddCashFigure):
   }
   for (const order of orders)
     for (const { shift, method, minor } of moneyEntries(order)) {
-      // A refund that was donated has moved no money.
+      // A donated refund moves no money.
       if (method !== 'donation') book('right', shift, order.currency, method, minor)
       if (method === 'cash') book('right', shift, order.currency, 'expected', minor)
     }
@@ -76,8 +76,8 @@ function addZReports({ orders, movements, closings }: Cash, add: AddCashFigure):
 }
 
 /**
- * For each drawer and day: its floats are its last rests and what the safe added, and its counted cash either stayed as
- * its rest or went to the safe.
+ * Checks two things for each drawer and day. Each float equals the cash left in the drawer plus any added from the safe,
+ * and the counted cash either stayed in the drawer or went to the safe.
  */
 function addFloats({ movements, closings, drawers }: Cash, add: AddCashFigure): void {
   const book = (

@@ -2,17 +2,17 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
 
 /*
- * The second report check's journal: what each order means, worked out from its stored fields. It shares no arithmetic
- * with selling, the reports or the papers, so that it finds their mistakes.
+ * The report check's independent journal, derived from each order's stored fields. It shares no calculations with
+ * selling, the reports or printed documents, so that it can catch their mistakes.
  */
 
-/** When something was done. In a shift, it belongs to that shift's business day. */
+/** When an action happened. An action during a shift belongs to that shift's business day. */
 export interface EntryTime {
   at: string
   shift?: ShiftMark | undefined
 }
 
-/** When something was booked, and to whom. */
+/** When an entry was booked, and who it is attributed to. */
 export interface Booked extends EntryTime {
   seller: string
   till: string
@@ -33,11 +33,11 @@ export const wasPaid = ({ status, payments }: Order) =>
   status === 'void' ||
   (status === 'other' && payments.some(payment => payment.status === 'captured'))
 
-/** The rate of a ticket's tax: that of its production, or else the venue's. */
+/** A ticket's tax rate: its production's rate, falling back to the venue's. */
 export const rateOf = ({ taxes }: Order, { charges }: TicketLine): number =>
   (charges ? charges.tax : taxes[0])?.basisPoints ?? 0
 
-/** Splits into integers in proportion to `weights`. The largest remainders get the rest; earlier parts win ties. */
+/** Splits an amount into integers in proportion to `weights` by the largest remainder method. Earlier parts win ties. */
 function shareOut(amount: number, weights: readonly number[]): number[] {
   const whole = total(weights)
   if (whole === 0) return weights.map(() => 0)
@@ -51,18 +51,21 @@ function shareOut(amount: number, weights: readonly number[]): number[] {
   return parts.map(({ part }) => part)
 }
 
-/** How the step with this id is booked, or the sale if there is no such step. A void goes to the sale's seller. */
+/**
+ * The booking details of the step with this id, or of the sale if there is no such step. A void is attributed to the
+ * original seller.
+ */
 export function bookedAs(order: Order, at: string, operationId?: string): Booked {
   const step = order.steps?.find(step => step.operationId === operationId)
-  // A cancellation, whose step ends in the order's id, counts against the sale's seller and till.
+  // A cancellation (whose operation id ends in the order's id) is attributed to the original seller and till.
   const doer = operationId?.endsWith(`.${order.orderId}`) ? undefined : step
   const seller = doer && order.status !== 'void' ? doer.by : order.seller
-  // A reservation is sold in the step that pays it.
+  // A reservation counts as sold in the step that pays for it.
   const { shift } = step ?? order.steps?.find(({ action }) => action === 'sale') ?? order
   return { at, shift, seller, till: doer?.terminalId ?? order.settledBy ?? order.terminalId }
 }
 
-/** How the paying out of a refund is booked. One that was due first is paid in a step of its own. */
+/** The booking details of a refund's payout. A refund that was initially due is paid out in a separate step. */
 export function paidOutAs(order: Order, { at, dueSince, operationId }: Refund): Booked {
   const paying = dueSince && order.steps?.find(step => step.at === at && step.action === 'paid-back')
   return bookedAs(order, at, paying ? paying.operationId : operationId)
@@ -106,7 +109,7 @@ function bought(
     priceMinor === 0 ? 0 : charges ? (charges.fee?.perTicketMinor ?? 0) : feeMinor
   const offMinor = total(lines.map(line => line.priceMinor + feeOn(line))) - paidMinor
   const off = offEach(order, lines, offMinor)
-  // An exchange by an earlier release may leave an unexplained rest. It is booked to the first ticket.
+  // An exchange made by an earlier release may leave an unexplained remainder, which is assigned to the first ticket.
   off[0] = (off[0] ?? 0) + offMinor - total(off)
   return lines.map((line, n) => ({
     ...booked,
@@ -117,7 +120,7 @@ function bought(
   }))
 }
 
-/** Money goes back for the prices first, then for the fees. */
+/** A refund is applied to prices first, then to fees. */
 function returned(gone: readonly TicketEntry[], backMinor: number, booked: Booked): TicketEntry[] {
   const prices = gone.map(({ kept, fee }) => Math.max(0, kept - fee))
   const ofPrices = shareOut(Math.min(backMinor, total(prices)), prices)
@@ -135,7 +138,7 @@ function returned(gone: readonly TicketEntry[], backMinor: number, booked: Booke
   }))
 }
 
-/** Every ticket that came into a paid order or went out of it. */
+/** Every ticket added to or removed from a paid order. */
 export function ticketEntries(order: Order): TicketEntry[] {
   const { exchanges = [], refunds } = order
   const first = [...order.lines]
@@ -185,13 +188,13 @@ export function ticketEntries(order: Order): TicketEntry[] {
   return entries
 }
 
-/** The entries that this venue books. Its earlier system has booked and taxed what it sold itself. */
+/** The entries booked in this system. The venue's previous system has already booked and taxed its own sales. */
 export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
     ({ tickets, at }) =>
       tickets < 0 || !order.payments.some(payment => payment.method === 'before' && !payment.isDeposit && payment.at === at),
   )
 
-/** A season ticket's date counts under the name of its package. */
+/** Each date of a season ticket is reported under its package's name. */
 export const priceNameOf = ({ season, priceName }: TicketLine): string =>
   [season?.name ?? [], priceName].flat().join(', ')

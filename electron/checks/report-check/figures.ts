@@ -20,7 +20,7 @@ import { addTo, type ReportedFigures } from './reported'
 type ColumnAmounts = Record<string, number>
 
 interface ExpectedFigures {
-  /** Adds to a row; with `dated`, only if that is on the day that is asked for. */
+  /** Adds to a row. With `dated`, does so only if it falls on the requested day. */
   add(report: ReportName, row: string, amounts: ColumnAmounts, dated?: EntryTime): void
   /** Adds to every report that groups whole orders. */
   book(order: Order, booked: Booked, amounts: ColumnAmounts): void
@@ -30,7 +30,7 @@ interface ExpectedFigures {
 const nameOfDay = remembering(day => new Date(day * 86_400_000).toISOString().slice(0, 10))
 export const dayName = ({ day }: VenueMoment): string => nameOfDay(day)
 
-/** The tax in a sum that includes it. */
+/** The tax included in a gross amount. */
 export const includedTax = (grossMinor: number, basisPoints: number): number =>
   Math.floor((2 * grossMinor * basisPoints + 10_000 + basisPoints) / (2 * (10_000 + basisPoints)))
 
@@ -107,10 +107,10 @@ function bookTicket(
   for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
 }
 
-/** The venue owes the tax of each receipt; a promoter bears that of each event's tickets. */
+/** The venue owes the tax on each receipt, and a promoter bears the tax on each event's tickets. */
 function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: ExpectedFigures): void {
   const taxable = new Map<string, number>()
-  // Releases up to 0.4.0 rounded for each ticket, and their receipts stay as they were printed.
+  // Releases up to 0.4.0 rounded per ticket, and their receipts must stay as printed.
   const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
   for (const { order, entries } of paid) {
     for (const rate of new Set(entries.map(({ line }) => rateOf(order, line)))) {
@@ -130,7 +130,7 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
   }
 }
 
-/** The whole order's payments and refunds. Of an order that is not paid, only deposits count. */
+/** Books an order's payments and refunds. For an unpaid order, only deposits are included. */
 function bookMoney(order: Order, { add }: ExpectedFigures): void {
   for (const { method, status, amountMinor, roundingMinor = 0, isDeposit, ...at } of order.payments) {
     if (status !== 'captured' || !(isDeposit || wasPaid(order))) continue
@@ -152,7 +152,7 @@ function bookMoney(order: Order, { add }: ExpectedFigures): void {
   }
 }
 
-/** Computes taken, given back and due back from the order's money alone. The reports derive them from the tickets. */
+/** Computes gross sales, refunds and refunds due from the order's money alone. The reports derive them from the tickets. */
 function bookTaken(order: Order, books: ExpectedFigures): void {
   const { add, book, when } = books
   const { exchanges = [], settledAt = order.startedAt } = order
@@ -187,7 +187,7 @@ function bookGivenBack(order: Order, books: ExpectedFigures): void {
   }
   for (const refund of order.refunds) {
     const { status, amountMinor, at, dueSince, operationId } = refund
-    // An exchange has lowered the takings already. While its money is due, they stay as they were.
+    // An exchange has already reduced the takings. Add the amount back while its refund is still due.
     const isExchange = order.exchanges?.some(exchange => exchange.operationId === operationId)
     const gross = isExchange ? amountMinor : 0
     if (status) book(order, bookedAs(order, dueSince ?? at, operationId), { gross, due: -amountMinor })

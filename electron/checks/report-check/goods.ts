@@ -3,13 +3,13 @@ import { type Booked, bookedAs, paidOutAs, total } from './entries'
 
 const priceOf = (goods: readonly GoodsLine[]) => total(goods.map(({ priceMinor }) => priceMinor))
 
-/** The order without its goods, and without the money that went back for goods or as a deposit. */
+/** The order without its goods, and without refunds of goods or deposits. */
 export function withoutGoods(order: Order): Order {
   const { goods = [] } = order
   const others = order.refunds.filter(({ isDeposit }) => !isDeposit)
   const refunds = others.map((refund, n) => {
     const isOfStep = (operationId: string | undefined) => operationId === refund.operationId
-    // A step that gives money back in several ways pays for the goods first.
+    // When a step refunds by several methods, the goods are refunded first.
     const earlier = others.slice(0, n).filter(other => isOfStep(other.operationId))
     const leftMinor =
       priceOf(goods.filter(line => isOfStep(line.returnedIn))) - total(earlier.map(item => item.amountMinor))
@@ -18,16 +18,19 @@ export function withoutGoods(order: Order): Order {
   return { ...order, goods: [], totalMinor: order.totalMinor - priceOf(goods), refunds }
 }
 
-/** What an order brought in or gave back beside its tickets. `what` is an article's name, `gift-cards`, `donations` or `deposits`. */
+/**
+ * An order's sales or refunds other than tickets. `what` is a merchandise item's name, `gift-cards`, `donations` or
+ * `deposits`.
+ */
 interface GoodsEntry extends Booked {
   what: string
   pieces: number
   net: number
-  /** The rate of an article's tax. */
+  /** The tax rate of a merchandise item. */
   rate?: number | undefined
 }
 
-/** The goods of a paid order. Each piece is sold with it, and may come back in a later step. */
+/** The goods in a paid order. Each item is sold with the order, and may be returned in a later step. */
 export function goodsEntries(order: Order): GoodsEntry[] {
   return (order.goods ?? []).flatMap(({ kind, name = '', priceMinor, tax, returnedIn }) => {
     const what = kind === 'gift' ? 'gift-cards' : kind === 'donation' ? 'donations' : name
@@ -46,13 +49,13 @@ export function goodsEntries(order: Order): GoodsEntry[] {
   })
 }
 
-/** The venue holds a deposit until it is paid back, or until its order is paid. */
+/** The venue holds a deposit until it is refunded or its order is paid. */
 export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
   const entry = (booked: Booked, net: number) => ({ ...booked, what: 'deposits', pieces: 0, net })
   const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
   const usedMinor = total(taken.map(payment => payment.amountMinor)) - total(returned.map(refund => refund.amountMinor))
-  // Until it is paid back, the venue also holds what is due for goods.
+  // The venue also holds refunds due for goods until they are paid out.
   const forTickets = withoutGoods(order).refunds
   const forGoods = order.refunds
     .filter(({ isDeposit }) => !isDeposit)

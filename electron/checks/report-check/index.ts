@@ -29,18 +29,18 @@ interface FigureComparison extends Scope {
 /** A figure on which the report and the orders disagree. */
 export interface Difference extends Omit<FigureComparison, 'report'> {
   report: ReportName | CashFigure['report']
-  /** The numbers of the first orders that cause it. */
+  /** The numbers of the first few orders that cause the difference. */
   orders: string[]
 }
 
 type OnProgress = (done: number, total: number) => void
 
-/** Summaries are checked for this many of the latest days with a sale. */
+/** Summaries are checked for this many of the most recent days with sales. */
 const summaryDays = 7
-/** Limits how many differences are traced, and to how many orders each: tracing reads the reports many times. */
+/** Limits how many differences are traced, and to how many orders each, because tracing reads the reports many times. */
 export const traced = { differences: 5, orders: 3 }
 
-/** Works the reports, the drawers and the accounts out again from what is stored. Compares figure by figure. */
+/** Recalculates the reports, drawers and accounts from the stored data, and compares them figure by figure. */
 export const checkFigures = (
   connection: Connection,
   log: Log,
@@ -49,7 +49,7 @@ export const checkFigures = (
 ) =>
   fromTheNewest(() => withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress)), onAgain)
 
-/** Like `checkFigures`, for a copy that is at hand. Tracing a difference takes orders out of it. */
+/** Like `checkFigures`, but for an existing reporting database. Tracing a difference removes orders from it. */
 export async function checkCopy(
   connection: Connection,
   copy: WarehouseSnapshot,

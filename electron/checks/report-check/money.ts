@@ -1,18 +1,18 @@
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, OrderStep, Payment, Refund } from '#shared/orders/order'
 
-/** Money that changed hands, with its rounding, or was booked to another method. Negative if it went out. */
+/** Money that changed hands (including rounding) or was reassigned to another method. Negative if it was paid out. */
 interface MoneyEntry {
   shift: ShiftMark | undefined
   method: string
   minor: number
 }
 
-/** All money of an order, each part in the shift in which it moved. */
+/** All of an order's money, with each part assigned to the shift in which it moved. */
 export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEntry[] {
-  // What a sale took before it was lost is in a Z report only if it was brought back into its shift.
+  // A lost sale's takings appear in a Z report only if the sale was recovered into its shift.
   const [first] = steps
-  // Earlier releases did not name the receipts.
+  // Earlier releases did not list the receipts.
   const isAllUnbooked = first?.action === 'brought-back' && !first.shift && !first.unbooked
   const isKnown = ({ at, receipt = '' }: Payment | Refund) =>
     !steps.some(step => step.unbooked?.includes(receipt)) &&
@@ -34,7 +34,7 @@ const entry = (
 
 const undone = (entry: MoneyEntry): MoneyEntry => ({ ...entry, minor: -entry.minor })
 
-/** Each correction takes the payment out of one method and into the next, in the shift of its own step. */
+/** Each correction moves the payment from one method to the next, in the shift in which the correction was made. */
 function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[] {
   const { corrected = [], amountMinor } = payment
   return corrected.flatMap((before, n) => {
@@ -44,7 +44,7 @@ function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[
   })
 }
 
-/** A charge that bought nothing goes back with the first paying back after the step that asked for it. */
+/** A charge that paid for nothing is refunded by the first `paid-back` step after the step that requested the charge. */
 export function paidBackIn(payment: Payment, steps: readonly OrderStep[]): OrderStep | undefined {
   const asked = steps.findIndex(({ operationId }) => payment.paymentId.startsWith(`${operationId}.`))
   return steps.find(({ action }, n) => n > asked && action === 'paid-back')

@@ -8,7 +8,7 @@ import { checkFigures } from '.'
 
 const venue = venueForEachTest({ audited: false })
 
-it('begins again if room is made while it reads, and says so', async () => {
+it('restarts if space is reclaimed while it is reading, and reports this', async () => {
   const { selling, seller } = await venue.start('T01')
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(0) })
@@ -20,7 +20,7 @@ it('begins again if room is made while it reads, and says so', async () => {
   let readings = 0
   const overtaken = Object.create(keys)
   overtaken.pages = async function* (...asked: Parameters<typeof keys.pages>) {
-    // The reports' copy reads the orders first, and then the report check does.
+    // The reporting database reads the orders first, and the report check reads them second.
     if (asked[0] === 'order:' && ++readings === 2) await makeRoom()
     yield* keys.pages(...asked)
   }

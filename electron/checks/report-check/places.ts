@@ -5,7 +5,7 @@ import type { storedAt } from './stored'
 
 export type StoredProgramme = Awaited<ReturnType<typeof storedAt>>['programme']
 
-/** Places of one zone: a seat, or a standing area. Technical holds have a `capacity` below zero. */
+/** Places in one zone: a seat or a standing area. Technical holds have a negative `capacity`. */
 interface ZoneCapacity {
   zone: string
   topMinor: number
@@ -15,7 +15,7 @@ interface ZoneCapacity {
 const topOf = (types: readonly TicketType[]) =>
   Math.max(0, ...types.flatMap(type => type.prices).map(price => Math.ceil(price.priceMinor / (price.party ?? 1))))
 
-/** Walks through an event's house seat by seat. */
+/** Iterates over an event's inventory seat by seat. */
 export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unusable }: StoredProgramme) {
   const types = ticketTypes
     .filter(type => type.eventId === eventId)

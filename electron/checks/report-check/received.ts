@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import { type EntryTime, wasPaid } from './entries'
 import { paidBackIn } from './money'
 
-/** What an order brought to the drawers and the bank (`net`), and what it took off gift cards and vouchers (`spent`). */
+/** The amounts that an order brought into the drawers and the bank (`net`), and drew from gift cards and vouchers (`spent`). */
 export function* receivedEntries(order: Order) {
   for (const payment of order.payments) {
     const { method, status, amountMinor, roundingMinor = 0, isDeposit } = payment

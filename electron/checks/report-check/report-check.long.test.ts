@@ -35,13 +35,13 @@ const { adultMinor } = smallVenue.hall
 const dayMs = 86_400_000
 const venue = venueForEachTest()
 
-/** Begins at noon, so that no business day ends by itself during a test. */
+/** Starts at noon, so that the business day does not roll over during a test. */
 function clockFromNoon(days = () => 0): Clock {
   const aheadMs = dayMs / 2 - (Date.now() % dayMs)
   return { ...systemClock, now: () => Date.now() + aheadMs + days() * dayMs }
 }
 
-/** Five days at two tills, each day with another tax, fee and rounding, and with shifts for most of the time. */
+/** Simulates five days at two tills, with a different tax, fee and rounding rule each day, and shifts open most of the time. */
 async function trade(seed: number): Promise<Order[]> {
   const random = seededRandom(seed)
   let day = 0
@@ -83,7 +83,7 @@ async function trade(seed: number): Promise<Order[]> {
           ? sellSome(till, random)
           : changeSomehow(till, random, random.pick([...orders.values()]))
       const order = await act().catch(async (error: unknown) => {
-        // No cash goes out of a closed tray, so a shift is started first.
+        // Cash cannot be paid out of a closed tray, so start a shift first.
         if (!isRefusal(error, 'NO_SHIFT')) throw error
         await handleCash(till, random)
         return act()
@@ -98,7 +98,7 @@ async function trade(seed: number): Promise<Order[]> {
 const minorOf = ({ amount }: { amount: string }) =>
   Number(amount.replace(/\D/g, '')) * (amount.startsWith('−') ? -1 : 1)
 
-/** The tax and the net sum of each rate. The tickets are taxed together, and so are the articles of one rate. */
+/** The tax and net total for each rate. Tickets are taxed together, as are merchandise items with the same rate. */
 function taxLines(order: Order): number[] {
   const { lines, goods = [] } = order
   const venueFee = order.fees[0]?.perTicketMinor ?? 0
@@ -118,7 +118,7 @@ function taxLines(order: Order): number[] {
   })
 }
 
-/** Adds up the files of Xero and QuickBooks: every journal, each account without tax, and the tax. */
+/** Checks the totals in the Xero and QuickBooks files: every journal, each account excluding tax, and the tax. */
 const expectFilesRight = async ({ store, revision }: WarehouseSnapshot) => {
   const stored = await storedAt(venue.keys, revision)
   const titles = Object.fromEntries(accountNames.map(name => [name, name]))
@@ -157,7 +157,7 @@ const expectFilesRight = async ({ store, revision }: WarehouseSnapshot) => {
 }
 
 it.each(seeds(20))(
-  'finds every figure of reports, summaries, Z reports, receipts and invoices again in random trade (seed %i)',
+  'reproduces every figure in reports, summaries, Z reports, receipts and invoices after random trading (seed %i)',
   async seed => {
     const orders = await trade(seed)
     const { differences, figures } = await withCopyNow(venue.keys, quietLog, async copy => {
@@ -183,7 +183,7 @@ it.each(seeds(20))(
       const grossMinor = minorOf(paper.total)
       const lines = (names: RegExp) =>
         total(paper.settlement.filter(({ name }) => names.test(name)).map(minorOf))
-      // The first sum repeats the tickets, and the last one the goods.
+      // The first total repeats the tickets, and the last repeats the goods.
       const adjustments = paper.sums.slice(1, order.goods && -1)
       expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
       expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())
@@ -199,7 +199,7 @@ it.each(seeds(20))(
   400_000,
 )
 
-it('names the order because of which a figure differs', async () => {
+it('identifies the order that causes a difference', async () => {
   const till = await venue.start('T01')
   const random = seededRandom(1)
   await venue.keys.txn({ compare: [], success: tradingVenue(random) })
@@ -207,7 +207,7 @@ it('names the order because of which a figure differs', async () => {
   const orders: Order[] = []
   while (orders.length < 6) orders.push(await sellSome(till, random))
   const order = orders.findLast(order => order.status === 'sold') as Order
-  // A refund without a ticket: the ticket-based reports miss it.
+  // A refund without a ticket, which the ticket-based reports miss.
   const refund = {
     refundId: 'r',
     operationId: 'r',
@@ -234,12 +234,12 @@ it('names the order because of which a figure differs', async () => {
   })
 })
 
-it('names the booking lines and the debt that a wrong copy would show', async () => {
+it('identifies the journal entries and liability that a faulty reporting database would show', async () => {
   const till = await venue.start('T01', { clock: clockFromNoon() })
   const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }
   const { order } = await till.selling.sellAtOnce(till.seller, sale)
   const differences = await withCopyNow(venue.keys, quietLog, async copy => {
-    // A copy that takes every ticket for earned at once.
+    // Simulate a reporting database that treats every ticket as earned immediately.
     const rows = factsOf(order, copy.momentOf).tickets.map(row => ({ ...row, owed_minor: 0 }))
     await copy.store.write([{ table: tickets, gone: [order.orderId], rows }])
     return (await checkCopy(venue.keys, copy)).differences
@@ -250,7 +250,7 @@ it('names the booking lines and the debt that a wrong copy would show', async ()
   expect(differences.filter(({ report }) => report === 'bookings')).toHaveLength(4)
 })
 
-it('names a Z report that its orders do not bear out, and a float that came from nowhere', async () => {
+it('reports a Z report that does not match its orders, and an unexplained float', async () => {
   const till = await venue.start('T01', { clock: clockFromNoon() })
   const shift = await openShift(till, 1, 100_00)
   const sale = { orderId: newId(), wanted: seats(0), expectedMinor: adultMinor, payments: cash(adultMinor) }

@@ -4,25 +4,25 @@ import { readReports } from '../../data/warehouse/reports/read'
 import type { Store } from '../../data/warehouse/store'
 import { readDay } from '../../data/warehouse/summary/workbook'
 
-/** Figures by report, row and column, with a tab between these. */
+/** Figures keyed by report, row and column, separated by tabs. */
 export type ReportedFigures = Map<string, number>
 
-/** The reports of one currency; with `day`, the summary of that day and what was owed after it. */
+/** The reports for one currency. With `day`, that day's summary and the liabilities at its end. */
 export interface Scope {
   currency: string
   day?: string
 }
 
 interface ReportCheckSpec {
-  /** The columns that name a row. Rows of one name are added up. */
+  /** The columns that identify a row. Rows with the same values are summed. */
   by?: string[]
-  /** The report is read once per event, and the event names its rows. */
+  /** The report is read once per event, and its rows are keyed by event. */
   isOfEvent?: true
-  /** Only the rows that both sides have are compared: the report lists the latest orders, or the events ahead. */
+  /** Compare only the rows that both sides have, because the report lists only the latest orders or upcoming events. */
   isPartial?: true
 }
 
-/** How each report is compared; null for one that cannot be worked out from orders alone. */
+/** How each report is compared, or null if it cannot be calculated from orders alone. */
 export const checks: Record<ReportName, ReportCheckSpec | null> = {
   overview: {},
   'by-day': { by: ['day'] },
@@ -79,7 +79,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
   pace: null,
   runs: null,
   'run-dates': { by: ['eventId'] },
-  // A day on which only a debt was paid has a row too, and repeats the totals.
+  // A day on which only a debt was paid also has a row, which repeats the totals.
   'run-pace': { by: ['productionId', 'day'], isPartial: true },
   'run-zones': { by: ['zone'] },
   'run-prices': { by: ['priceName'] },
@@ -89,7 +89,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
 }
 const checkedNames = (Object.keys(checks) as ReportName[]).filter(name => checks[name])
 
-/** What the reports say. A caller that needs one `report` only names it, which saves reading the others. */
+/** The figures shown by the reports. Pass `report` to read just that one and skip the others. */
 export async function reported(
   store: Store,
   { currency, day, report }: Scope & { report?: ReportName },

@@ -1,8 +1,8 @@
 import { addTo, type ReportedFigures } from './reported'
 
 /**
- * The report check's own figures, and with them those of single dates added up by production.
- * @param productionIds by event; one without is a production of its own
+ * The report check's figures, plus per-production totals of the figures for individual dates.
+ * @param productionIds by event; an event without one counts as its own production
  */
 export function withRuns(figures: ReportedFigures, productionIds: ReadonlyMap<string, string | undefined>): ReportedFigures {
   const all = new Map(figures)

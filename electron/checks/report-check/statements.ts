@@ -3,7 +3,7 @@ import { priceNameOf, ticketEntries, total, wasPaid } from './entries'
 import { withoutGoods } from './goods'
 import { addTo, type ReportedFigures } from './reported'
 
-/** What promoters' statements must show of these orders: the sales at each list price, and what cards have paid. */
+/** The figures that promoters' statements must show for these orders: sales at each list price, and card payments. */
 export function statementFigures(orders: readonly Order[]): ReportedFigures {
   const figures: ReportedFigures = new Map()
   for (const order of orders.filter(wasPaid)) {

@@ -8,7 +8,7 @@ interface RecordDecoder<Value> {
   decode(text: string): Decoded<Value>
 }
 
-/** What the report check works from, at one revision. It leaves out what cannot be read: the audit reports that. */
+/** The report check's input, read at one revision. Unreadable values are skipped, because the audit reports them. */
 export async function storedAt(connection: Connection, revision: number) {
   async function read<Value>(kind: RecordDecoder<Value>, having = ''): Promise<Value[]> {
     const values: Value[] = []
@@ -45,7 +45,7 @@ export async function storedAt(connection: Connection, revision: number) {
   }
 }
 
-/** The places under a technical hold. Only a claim's key says which place it is. */
+/** The places under a technical hold. A claim's place can be determined only from its key. */
 async function unusableAt(connection: Connection, revision: number): Promise<Place[]> {
   const places: Place[] = []
   for await (const { kvs } of connection.pages(keyspace.claim.prefix(), { revision }))

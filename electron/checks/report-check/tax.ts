@@ -4,11 +4,11 @@ import { includedTax } from './figures'
 import { goodsEntries, withoutGoods } from './goods'
 import { addTo, type ReportedFigures } from './reported'
 
-/** The tax of all time by rate. Each receipt rounds it once for its tickets, and once for its articles. */
+/** All-time tax by rate. Each receipt rounds it once for its tickets and once for its merchandise. */
 export function taxFigures(orders: readonly Order[]): ReportedFigures {
   const figures: ReportedFigures = new Map()
   const paid = orders.filter(wasPaid)
-  // Releases up to 0.4.0 rounded for each ticket.
+  // Releases up to 0.4.0 rounded per ticket.
   const isOneRule = paid.every(order => order.taxes.every(tax => tax.isOfTotal))
   for (const order of paid) {
     const tickets = bookedEntries(withoutGoods(order)).map(entry => ({

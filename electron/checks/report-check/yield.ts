@@ -4,7 +4,7 @@ import { withoutGoods } from './goods'
 import { type StoredProgramme, placesOf } from './places'
 import { addTo, type ReportedFigures } from './reported'
 
-/** What the reports of runs must show for all productions together, from these orders of one currency. */
+/** The figures that the production reports must show across all productions, for these orders in one currency. */
 export function yieldFigures(
   orders: readonly Order[],
   programme: StoredProgramme,
@@ -51,7 +51,7 @@ export function yieldFigures(
   return new Map([...figures, ...averagesOf(figures)])
 }
 
-/** The average price of each row that counts comps: they are left out of it. */
+/** The average price, excluding comps, for each row that has a comps column. */
 function averagesOf(figures: ReportedFigures): [string, number][] {
   return [...figures.keys()]
     .filter(name => name.endsWith('\tcomps'))

@@ -18,7 +18,7 @@ const access = {
   namespace: 'orpheum/',
   credentials: { authority: 'A', certificate: 'C', key: 'the key', username: 'till', password: 'secret' },
 }
-/** A fake keyring that encodes and decodes its texts. */
+/** A fake keyring that just encodes and decodes its strings. */
 const keyring: SecretStore = {
   keptBy: async () => 'system',
   seal: async text => Buffer.from(text).toString('base64'),
@@ -36,7 +36,7 @@ it.each([
   expect(await accessInUse(dataDir, nothing, secrets)).toEqual({ endpoints: [], folder: '' })
 })
 
-it('lets nobody else read the file, and nobody without the keyring the secrets', async () => {
+it('makes the file private to its owner, and the secrets unreadable without the keyring', async () => {
   await writeAccess(dataDir, access, '', keyring)
   const path = join(dataDir, 'access.json')
   if (process.platform !== 'win32') expect((await stat(path)).mode & 0o777).toBe(0o600)
@@ -45,7 +45,7 @@ it('lets nobody else read the file, and nobody without the keyring the secrets',
   await expect(accessInUse(dataDir, nothing)).rejects.toThrow(/can only be read by the desktop application/)
 })
 
-it('lets commands use an invited till’s key, also one that 0.10.0 put into the keyring', async () => {
+it('lets commands use an invited till’s key, even one that 0.10.0 stored in the keyring', async () => {
   const hosts = ['10.0.0.1']
   await writeAccess(dataDir, { ...access, hosts }, '', keyring)
   expect(await accessInUse(dataDir, nothing)).toMatchObject(access)
@@ -57,13 +57,13 @@ it('lets commands use an invited till’s key, also one that 0.10.0 put into the
   expect(await accessInUse(dataDir, nothing)).toMatchObject({ ...access, hosts })
 })
 
-it('takes an address that is given at the start for another way to the same cluster', async () => {
+it('treats an address given at start-up as another route to the same cluster', async () => {
   await writeAccess(dataDir, access, 'clusters/1', keyring)
   const given = { endpoints: ['https://10.0.0.1:2379'] }
   expect(await accessInUse(dataDir, given)).toEqual({ ...given, folder: 'clusters/1' })
 })
 
-it('says what to do with a file that cannot be understood', async () => {
+it('explains what to do about an invalid file', async () => {
   await writeFile(join(dataDir, 'access.json'), '{')
   await expect(readAccess(dataDir)).rejects.toThrow(
     /Restore it, or delete it to use this computer’s own cluster\.$/,

@@ -18,7 +18,7 @@ const accessRecord = z.looseObject({
   username: z.string().optional(),
   /** Every address at which the inviting computer has been found. Undefined if no till invited this one. */
   hosts: z.array(z.string()).optional(),
-  /** The subfolder of this computer's node agent, where the venue's computers are the cluster. */
+  /** The subfolder of this computer's node agent, if the venue's computers form the cluster. */
   keeper: z.string().optional(),
   /** The key and the password, as JSON. */
   secrets: z.looseObject({ keptBy: z.enum(['system', 'file']), sealed: z.string() }),
@@ -30,7 +30,7 @@ export type AccessRecord = z.infer<typeof accessRecord>
 const pathIn = (dataDir: string) => join(dataDir, 'access.json')
 const asideIn = (dataDir: string) => join(dataDir, 'access-before-restore.json')
 
-/** @throws AccessFailure when there is a file that cannot be understood */
+/** @throws AccessFailure if the file exists but is invalid */
 export async function readAccess(dataDir: string): Promise<AccessRecord | undefined> {
   try {
     return await readJsonFile(pathIn(dataDir), accessRecord)
@@ -43,8 +43,9 @@ export async function readAccess(dataDir: string): Promise<AccessRecord | undefi
 }
 
 /**
- * Writes `access.json`, readable by its owner only. The secrets are encrypted if the computer has a keyring, except an
- * invited till's key: commands and the browser host cannot open the keyring, and nobody has that key to give it as a flag.
+ * Writes `access.json`, readable only by its owner. Secrets are encrypted if the computer has a keyring. The exception is
+ * an invited till's key, because commands and the browser host cannot open the keyring, and users do not have that key to
+ * pass as a flag.
  */
 export async function writeAccess(
   dataDir: string,
@@ -78,7 +79,7 @@ export async function putAccessAside(dataDir: string): Promise<string> {
   return asideIn(dataDir)
 }
 
-/** The access of an invited till that `putAccessAside` has kept. */
+/** An invited till's access settings, as saved by `putAccessAside`. */
 export async function accessBeforeRestore(dataDir: string) {
   const record = await readJsonFile(asideIn(dataDir), accessRecord)
   if (!record?.hosts) return undefined
@@ -92,9 +93,9 @@ export interface AccessInUse extends ClusterAccess {
 }
 
 /**
- * Returns the given access, or the saved access if no endpoints are given. Given endpoints count as another route to
- * the saved cluster, so the terminal keeps its subfolder.
- * @throws AccessFailure when the secrets cannot be decrypted here
+ * Returns the given access settings, or the saved ones if no endpoints are given. Given endpoints are treated as another
+ * route to the saved cluster, so the terminal keeps its subfolder.
+ * @throws AccessFailure if the secrets cannot be decrypted here
  */
 export async function accessInUse(
   dataDir: string,
@@ -105,7 +106,7 @@ export async function accessInUse(
   if (!record || given.endpoints.length > 0) return { ...given, folder: record?.folder ?? '' }
   const { endpoints, namespace, hosts, keeper, folder } = record
   const saved = await credentialsOf(dataDir, record, secrets)
-  // Up to 0.10.0, an invited till's key went into the keyring too.
+  // Up to 0.10.0, an invited till's key was also stored in the keyring.
   if (hosts && record.secrets.keptBy === 'system')
     await writeAccess(dataDir, { endpoints, namespace, hosts, credentials: saved }, folder, secrets)
   const credentials = { ...saved, ...given.credentials }

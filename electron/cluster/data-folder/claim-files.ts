@@ -19,8 +19,8 @@ const claimFile = z.looseObject({
 })
 
 /**
- * The numbered claims on one folder, `claims/00000012`: the highest one counts. A number is created by at most one
- * process, and no number is removed while it is the highest one.
+ * The numbered claims on one folder, such as `claims/00000012`. The highest number wins. Each number is created by at
+ * most one process, and the highest number is never removed.
  */
 export class ClaimFiles {
   constructor(private readonly folder: string) {}
@@ -35,15 +35,15 @@ export class ClaimFiles {
     const number = (await this.numbers()).at(-1)
     if (number === undefined) return undefined
     const claim = await readJsonFile(this.path(number), claimFile).catch(unreadable)
-    // If the file disappeared between the two reads, a higher claim exists by now.
+    // If the file disappeared between the two reads, a higher claim now exists.
     return claim === undefined ? this.highest() : { number, ...claim }
   }
 
-  /** Claims the folder by creating this number's file atomically. @returns false if another process was first */
+  /** Claims the folder by creating this number's file atomically. @returns false if another process got there first */
   async take(number: number, holder: ProcessIdentity): Promise<boolean> {
     if (!(await this.create(number, holder))) return false
     const mine = (await this.highest())?.number === number
-    // Other processes may have left a higher number since the caller looked. In that case our claim never counted.
+    // Another process may have created a higher number since the caller checked. In that case our claim was never valid.
     await (mine ? this.removeBelow(number) : this.remove(number))
     return mine
   }
@@ -89,7 +89,7 @@ export class ClaimFiles {
   }
 }
 
-/** A claim that was being written when the machine stopped has no holder any more. Anything else is a failure. */
+/** A claim that was being written when the machine stopped has no holder. Any other error is a real failure. */
 function unreadable(error: unknown): z.infer<typeof claimFile> {
   if (error instanceof SyntaxError || error instanceof z.ZodError) return {}
   throw error

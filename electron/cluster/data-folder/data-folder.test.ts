@@ -30,7 +30,7 @@ async function taken(outcome: ClaimOutcome | Promise<ClaimOutcome>) {
   return claim
 }
 
-/** Writes the claim of a process that ended long ago: it has our pid, but another start time. */
+/** Writes the claim of a process that exited long ago. It has our pid but a different start time. */
 async function leaveStaleClaim(number = 3) {
   await mkdir(join(dataDir, 'claims'), { recursive: true })
   const holder = { pid: process.pid, startedAt: 'before the flood' }
@@ -42,7 +42,7 @@ async function leaveStaleClaim(number = 3) {
 }
 
 describe('a claim on a data folder', () => {
-  it('is refused to the second, who learns where the first is found', async () => {
+  it('is refused to a second process, which is told where to find the first', async () => {
     const first = await owned(claimDataFolder(dataDir, 'browser'))
     const second = await taken(claimDataFolder(dataDir, 'browser'))
     const found = second.found(5_000)
@@ -57,7 +57,7 @@ describe('a claim on a data folder', () => {
     })
   })
 
-  it('is not taken from a process about which the system says nothing', async () => {
+  it('is not taken from a process whose status the system does not report', async () => {
     await (await ClaimFiles.in(dataDir)).take(1, { pid: 1, startedAt: 'at some time' })
     const { find } = platform.processes
     const silent = vi.spyOn(platform.processes, 'find')
@@ -68,7 +68,7 @@ describe('a claim on a data folder', () => {
     await owned(claimDataFolder(dataDir, 'browser'))
   })
 
-  it('tells the latest, however quickly one follows the other', async () => {
+  it('publishes the latest address, however quickly updates follow each other', async () => {
     const folder = await owned(claimDataFolder(dataDir, 'browser'))
     for (let round = 0; round < 10; round++) {
       const addresses = Array.from({ length: 8 }, (_, n) => `http://127.0.0.1:${round * 8 + n}/`)
@@ -80,14 +80,14 @@ describe('a claim on a data folder', () => {
     expect(await readRunning(dataDir)).toBeUndefined()
   })
 
-  it('does not wait for an address that a desktop never has', async () => {
+  it('does not wait for an address from a desktop host, which never has one', async () => {
     await owned(claimDataFolder(dataDir, 'desktop'))
     const second = await taken(claimDataFolder(dataDir, 'browser'))
     expect(await second.found(5_000)).toMatchObject({ host: 'desktop' })
   })
 
   it.each(['browser', 'desktop'] as const)(
-    'does not send a start to a %s host that is ending',
+    'does not redirect a new launch to a %s host that is shutting down',
     async host => {
       const folder = await owned(claimDataFolder(dataDir, host))
       await folder.publish({ address: 'http://127.0.0.1:4711/?token=x', isEnding: true })
@@ -95,13 +95,13 @@ describe('a claim on a data folder', () => {
     },
   )
 
-  it('gives up waiting for a start that hangs', async () => {
+  it('stops waiting for a holder that hangs during start-up', async () => {
     await owned(claimDataFolder(dataDir, 'browser'))
     expect(await (await taken(claimDataFolder(dataDir, 'browser'))).found(60)).toBe('silent')
   })
 
   it.skipIf(process.platform === 'win32')(
-    'keeps the token to the owner (Windows has no file modes)',
+    'keeps the token private to the owner (Windows has no file modes)',
     async () => {
       const folder = await owned(claimDataFolder(join(dataDir, 'new'), 'browser'))
       await folder.publish({ address: 'http://127.0.0.1:1/?token=secret' })
@@ -110,27 +110,27 @@ describe('a claim on a data folder', () => {
     },
   )
 
-  it('is free again after it was released', async () => {
+  it('is available again after release', async () => {
     const first = await owned(claimDataFolder(dataDir, 'browser'))
     await first.release()
     expect(await readRunning(dataDir)).toBeUndefined()
     await owned(claimDataFolder(dataDir, 'desktop'))
   })
 
-  it('takes over from a process that ended, even when its pid is used again', async () => {
+  it('takes over from an exited process, even if its pid has been reused', async () => {
     await leaveStaleClaim()
     expect(await readRunning(dataDir)).toBeUndefined()
     await owned(claimDataFolder(dataDir, 'browser'))
     expect(await readRunning(dataDir)).toMatchObject({ pid: process.pid })
   })
 
-  it('takes over a claim that was cut off in the writing', async () => {
+  it('takes over a partly written claim', async () => {
     await mkdir(join(dataDir, 'claims'))
     await writeFile(join(dataDir, 'claims', '00000007'), '{"holder":{"pi')
     await owned(claimDataFolder(dataDir, 'browser'))
   })
 
-  it('is won by exactly one of many who take over at once', async () => {
+  it('is won by exactly one of many concurrent takeovers', async () => {
     for (let round = 1; round <= 10; round++) {
       await leaveStaleClaim(round * 100)
       const outcomes = await Promise.all(Array.from({ length: 8 }, () => claimDataFolder(dataDir, 'browser')))
@@ -140,7 +140,7 @@ describe('a claim on a data folder', () => {
     }
   }, 30_000)
 
-  it('is never held by two while many take it and give it back', async () => {
+  it('never has two holders while many processes take and release it', async () => {
     let holders = 0
     let turns = 0
     const contend = async () => {
@@ -159,7 +159,7 @@ describe('a claim on a data folder', () => {
     expect(turns).toBeGreaterThanOrEqual(40)
   }, 30_000)
 
-  it('is not won by a slow one with a number that others have left behind', async () => {
+  it('is not won by a slow process using an outdated number', async () => {
     const [slow, quick] = [
       { pid: 1, startedAt: 'slow' },
       { pid: 2, startedAt: 'quick' },
@@ -175,7 +175,7 @@ describe('a claim on a data folder', () => {
     expect(await readdir(join(dataDir, 'claims'))).toEqual(['00000013'])
   })
 
-  it('is won by exactly one of several processes, and survives none of them', async () => {
+  it('is won by exactly one of several processes, and does not outlive its holder', async () => {
     await leaveStaleClaim()
     const script = `
       const { claimDataFolder } = await import('./electron/cluster/data-folder/index.ts')
@@ -191,7 +191,7 @@ describe('a claim on a data folder', () => {
         new Promise<string>(resolve => child.stdout?.once('data', data => resolve(String(data).trim()))),
     )
     expect((await Promise.all(firstWords)).sort()).toEqual(['owned', 'taken', 'taken', 'taken'])
-    // Only the winner still runs. Kill it, so that it cannot release the folder.
+    // Only the winner is still running. Kill it so that it cannot release the folder.
     for (const { child } of children) child.kill('SIGKILL')
     await Promise.allSettled(children)
     await owned(claimDataFolder(dataDir, 'browser'))
@@ -201,7 +201,7 @@ describe('a claim on a data folder', () => {
 describe('a data folder that cannot be used', () => {
   const failure = (path: string) => claimDataFolder(path, 'browser').catch((error: unknown) => error)
 
-  it('is told to be a file', async () => {
+  it('is reported as being a file', async () => {
     const file = join(dataDir, 'file')
     await writeFile(file, '')
     for (const path of [file, join(file, 'below')]) {
@@ -215,7 +215,7 @@ describe('a data folder that cannot be used', () => {
   })
 
   it.skipIf(process.platform === 'win32')(
-    'is told not to be writable (Windows has no file modes)',
+    'is reported as not writable (Windows has no file modes)',
     async () => {
       const closed = join(dataDir, 'closed')
       await mkdir(closed, { mode: 0o755 })
@@ -243,7 +243,7 @@ describe('a data folder that cannot be used', () => {
     },
   )
 
-  it.skipIf(!mayMount)('is told to be on a read-only disk (only where one can be mounted)', async () => {
+  it.skipIf(!mayMount)('is reported as being on a read-only disk (only where one can be mounted)', async () => {
     await run('mount', ['-t', 'tmpfs', '-o', 'ro', 'none', dataDir])
     try {
       for (const path of [dataDir, join(dataDir, 'new', 'till')])
@@ -257,7 +257,7 @@ describe('a data folder that cannot be used', () => {
   })
 
   it.runIf(existsSync('/dev/full'))(
-    'is told to be on a full disk, whichever file of a start it was (only where /dev/full exists)',
+    'is reported as being on a full disk, whichever start-up file failed (only where /dev/full exists)',
     async () => {
       const error: unknown = await writeFile('/dev/full', 'x').catch((reason: unknown) => reason)
       expect(startFailure('/till', error)).toHaveProperty(
@@ -271,7 +271,7 @@ describe('a data folder that cannot be used', () => {
 })
 
 describe('the terminal’s id', () => {
-  it('is not there before the first start, and stays afterwards', async () => {
+  it('is absent before the first start, and persists afterwards', async () => {
     expect(await keptIn(dataDir).terminalId.read()).toBeUndefined()
     await keptIn(dataDir).terminalId.write('T03')
     expect(await keptIn(dataDir).terminalId.read()).toBe('T03')
@@ -282,7 +282,7 @@ describe('the terminal’s id', () => {
   })
 
   it.each(['', '{"v":1}', '{"v":2,"terminalId":"T03"}', '{"v":1,"terminalId":"T 03"}', 'null'])(
-    'is not drawn anew over a file that says %j',
+    'is not regenerated when its file contains %j',
     async text => {
       await writeFile(join(dataDir, 'terminal.json'), text)
       await expect(keptIn(dataDir).terminalId.read()).rejects.toThrow(
@@ -293,7 +293,7 @@ describe('the terminal’s id', () => {
 })
 
 describe('the folder’s id', () => {
-  it('is drawn once, and again only where its file is damaged', async () => {
+  it('is generated once, and again only if its file is corrupt', async () => {
     const drawn = await keptIn(dataDir).folderId()
     expect(await keptIn(dataDir).folderId()).toBe(drawn)
     await writeFile(join(dataDir, 'folder.json'), '')

@@ -5,7 +5,7 @@ import { describeOnWindows, startTill } from '../../tools/testing/wine'
 describeOnWindows('a data folder on Windows', windows => {
   const dataDir = 'C:\\Keane, Nóra\\100% #1 Театр'
 
-  /** Holds `run.json` as a backup program does, sharing it with nobody. The time counts from when a till wants to replace it. */
+  /** Opens `run.json` exclusively, as a backup program does. `forMs` starts when a till tries to replace the file. */
   async function holdRunRecord(forMs: number) {
     const script = `process.chdir(process.argv[1]); fs.openSync('run.json', 0x10000000); console.log('held')
       const hasDraft = () => fs.readdirSync('.').some(name => name.startsWith('run.json.'))
@@ -15,7 +15,7 @@ describeOnWindows('a data folder on Windows', windows => {
     return holder
   }
 
-  it('may have any name, has one till at a time, and waits for a file that another program holds', async () => {
+  it('can have any name, allows one till at a time, and waits for a file locked by another program', async () => {
     const till = await startTill(windows, dataDir)
     await till.setUp()
     const orderId = await till.sell(0)

@@ -4,19 +4,19 @@ import { dirname } from 'node:path'
 import type { Message } from '#shared/base/message'
 import { coded, MessageError } from '#shared/languages/coded'
 
-/** A data folder that cannot be used; the message is one sentence for the person who started the application. */
+/** The data folder cannot be used. The message is one sentence for the person who started the application. */
 export class DataFolderFailure extends MessageError {
   override readonly name = 'DataFolderFailure'
 }
 
-/** Turns a file system error into a failure that says what is wrong with the folder at `path`. */
+/** Converts a file system error into a failure that explains what is wrong with the folder at `path`. */
 export function dataFolderFailure(path: string, error: unknown): DataFolderFailure {
   return new DataFolderFailure(sentenceFor(path, reasonOf(error as NodeJS.ErrnoException)), { cause: error })
 }
 
 /**
- * Turns a start-up error into a one-sentence failure if the data folder's disk or permissions caused it, for whichever
- * file. Returns any other error unchanged.
+ * Converts a start-up error on any file into a one-sentence failure if it was caused by the data folder's disk or
+ * permissions. Returns other errors unchanged.
  */
 export function startFailure(dataDir: string, error: unknown): unknown {
   const { code = '', path = '' } = (error ?? {}) as NodeJS.ErrnoException
@@ -26,14 +26,14 @@ export function startFailure(dataDir: string, error: unknown): unknown {
 }
 
 /**
- * Node's recursive mkdir reports "no such file" when the disk refuses new folders. Creating only the first missing
- * folder gives the real error.
+ * Node's recursive mkdir reports "no such file" when the disk rejects new folders. Creating just the first missing folder
+ * reveals the real error.
  */
 function reasonOf(error: NodeJS.ErrnoException): NodeJS.ErrnoException {
   const { code, syscall, path } = error
   if (code !== 'ENOENT' || syscall !== 'mkdir' || path === undefined) return error
   let missing = path
-  // A drive that is not there has no folder that exists.
+  // On a missing drive, none of the parent folders exists.
   while (dirname(missing) !== missing && !existsSync(dirname(missing))) missing = dirname(missing)
   try {
     mkdirSync(missing, { mode: 0o700 })

@@ -23,9 +23,9 @@ export { type RunRecord, readRunning } from './run-record'
 export { fileSecrets, type SecretStore } from './secrets'
 export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'
 
-/** The folder is ours until `release`, or until this process ends. */
+/** The folder belongs to this process until `release` is called or the process exits. */
 export interface OwnedFolder {
-  /** Writes this process's addresses to `run.json`, where later starts look for them. */
+  /** Writes this process's addresses to `run.json`, where later launches look for them. */
   publish(
     where: Pick<
       RunRecord,
@@ -37,23 +37,23 @@ export interface OwnedFolder {
 
 export type ClaimOutcome = { outcome: 'owned'; folder: OwnedFolder } | TakenFolder
 
-/** Another process has the folder. */
+/** Another process owns the folder. */
 export interface TakenFolder {
   outcome: 'taken'
   holder: ProcessIdentity
   /**
-   * Resolves with the holder's record once it has published its address, and also its endpoints if `wanted` asks for
-   * them. Resolves with `ended` if the holder ends, and with `silent` after `withinMs`. A holder that is ending is
-   * waited for.
+   * Resolves with the holder's record once it has published its address (and its endpoints, if `wanted` asks for them).
+   * Resolves with `ended` if the holder exits, or `silent` after `withinMs`. If the holder is shutting down, waits for it
+   * to exit.
    */
   found(withinMs: number, wanted?: 'address' | 'endpoints'): Promise<RunRecord | 'ended' | 'silent'>
 }
 
 /**
- * Claims a data folder for this process, making the folder if need be. Of any number of processes that try at the
- * same time exactly one owns it; the claim of a process that ended, however it ended, does not count.
+ * Claims a data folder for this process, creating the folder if necessary. If several processes try concurrently, exactly
+ * one wins. Claims from exited processes are ignored, however they exited.
  *
- * @throws DataFolderFailure with a sentence when the folder cannot be used.
+ * @throws DataFolderFailure with a user-facing message if the folder cannot be used
  */
 export async function claimDataFolder(dataDir: string, host: RunRecord['host']): Promise<ClaimOutcome> {
   await refuseNewerFolder(dataDir)
@@ -90,14 +90,14 @@ async function ownedFolder(
   return {
     publish(where) {
       record = { ...record, ...where }
-      // Queue the writes: if two ran at once, the older one might finish last.
+      // Serialise the writes, because with concurrent writes the older one might finish last.
       written = written.catch(() => {}).then(() => writeRunRecord(dataDir, record))
       return written
     },
     async release() {
       await written.catch(() => {})
       await removeRunRecord(dataDir)
-      // This write fails on a full disk. The claim then ends with this process.
+      // This write fails on a full disk, in which case the claim lasts until this process exits.
       await giveBack().catch(() => {})
     },
   }

@@ -24,9 +24,7 @@ export function keptIn(dataDir: string) {
     /** The id this terminal was enrolled under, such as `T03`. */
     terminalId: {
       ...terminalId,
-      /**
-       * @throws DataFolderFailure, because silently taking a new id would leave the old id's journal without an owner
-       */
+      /** @throws DataFolderFailure, because silently taking a new id would orphan the old id's journal */
       read: () =>
         terminalId.read().catch(cause => {
           throw new DataFolderFailure(coded.start.identityUnreadable(join(dataDir, 'terminal.json')), {
@@ -35,8 +33,8 @@ export function keptIn(dataDir: string) {
         }),
     },
     /**
-     * Identifies this folder, whatever its computer is called. The id is created on first use, so a computer that was
-     * cloned before then becomes a separate till.
+     * Identifies this folder regardless of the computer's name. The id is created on first use, so a computer cloned
+     * before then becomes a separate till.
      */
     async folderId(): Promise<string> {
       const known = await folderId.read()
@@ -45,7 +43,7 @@ export function keptIn(dataDir: string) {
       await folderId.write(drawn)
       return drawn
     },
-    /** For each usual subfolder whose till is of another venue, the one that is used instead. Each start checks it. */
+    /** Maps each default subfolder that belongs to another venue's till to the subfolder used instead. Checked at every start. */
     tillFolders: orNothing(
       keptValue(join(dataDir, 'till-folders.json'), 'folders', z.record(z.string(), z.string())),
     ),
@@ -53,9 +51,9 @@ export function keptIn(dataDir: string) {
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */
     lastVersion: orNothing(keptValue(join(dataDir, 'version.json'), 'version', z.string())),
-    /** A hash of the code with which `--join` last joined a venue. */
+    /** A hash of the code that `--join` last used to join a venue. */
     joinedWith: orNothing(keptValue(join(dataDir, 'joined.json'), 'code', z.string())),
-    /** Who may take over or restore at this till while no cluster answers. */
+    /** The managers who may fail over or restore at this till while the cluster is unreachable. */
     managers: orNothing(
       keptValue(
         join(dataDir, 'managers.json'),
@@ -63,9 +61,9 @@ export function keptIn(dataDir: string) {
         z.array(z.object({ username: z.string(), passwordHash: z.string() })),
       ),
     ),
-    /** The folder or address in which this till looks for a newer version. */
+    /** The folder or URL where this till checks for updates. */
     updateSource: orNothing(keptValue(join(dataDir, 'update-source.json'), 'source', z.string().optional())),
-    /** Where the drive with this till's backup folder is mounted, so that its absence is noticed. */
+    /** The mount point of the drive that holds this till's backup folder, used to detect when the drive is missing. */
     backupDrive: orNothing(
       keptValue(
         join(dataDir, 'backup-drive.json'),
@@ -73,9 +71,9 @@ export function keptIn(dataDir: string) {
         z.object({ folder: z.string(), mountPoint: z.string() }).optional(),
       ),
     ),
-    /** The key that signs this terminal's tickets, as base64 of PKCS #8. It never leaves this folder. */
+    /** The key that signs this terminal's tickets, as base64-encoded PKCS #8. It never leaves this folder. */
     ticketKey: keptValue(join(dataDir, 'ticket-key.json'), 'privateKey', z.string().min(1)),
-    /** The mail server's password, with the server that it was typed for. It never leaves this folder. */
+    /** The mail server's password, and the server that it was entered for. It never leaves this folder. */
     mailPassword: orNothing(
       keptValue(
         join(dataDir, 'mail-password.json'),
@@ -88,13 +86,13 @@ export function keptIn(dataDir: string) {
     /** The revision of the last erasure after which this journal was rewritten. */
     erasedFrom: (journal: 'sales' | 'changes') =>
       orNothing(keptValue(join(dataDir, `erased-from-${journal}.json`), 'revision', z.number())),
-    /** How full the cluster was in the last days, as this terminal saw it. */
+    /** The cluster's storage usage over recent days, as seen by this terminal. */
     fillings: keptValue(
       join(dataDir, 'fillings.json'),
       'fillings',
       z.array(z.looseObject({ at: z.number(), usedBytes: z.number() })),
     ),
-    /** What happened to the cluster and to this terminal, and when the terminal was last known to be running. */
+    /** The history of the cluster and this terminal, and when the terminal was last known to be running. */
     diary: orNothing(
       keptRecord(
         join(dataDir, 'diary.json'),
@@ -106,20 +104,20 @@ export function keptIn(dataDir: string) {
         }),
       ),
     ),
-    /** Counts of drawers that wait for the cluster. If they are lost, the trays are counted again. */
+    /** Drawer counts waiting to be sent to the cluster. If they are lost, the trays have to be recounted. */
     provisionalCounts: orNothing(
       keptValue(join(dataDir, 'counts.json'), 'counts', z.array(provisionalCount)),
     ),
-    /** The highest numbers of shifts, movements, Z reports and settlements that this terminal has seen. */
+    /** The highest shift, movement, Z report and settlement numbers that this terminal has seen. */
     givenNumbers: orNothing(keptValue(join(dataDir, 'numbers.json'), 'numbers', lastNumbers)),
-    /** Audit records that the cluster has yet to take. */
+    /** Audit records waiting to be written to the cluster. */
     waitingRecords: keptEach(
       join(dataDir, 'waiting-records'),
       z.looseObject({ actor: z.string(), subject: z.string(), action: z.string() }),
     ),
-    /** What the last proof found. */
+    /** The result of the last integrity check. */
     proof: keptValue(join(dataDir, 'proof.json'), 'result', integrityCheckResult),
-    /** The last summary that this terminal wrote, and where. Its day is counted from 1970-01-01. */
+    /** The last summary that this terminal wrote, and its location. The day is a count of days since 1970-01-01. */
     summary: orNothing(
       keptRecord(
         join(dataDir, 'summaries.json'),
@@ -138,8 +136,8 @@ export function keptIn(dataDir: string) {
       ),
     ),
     /**
-     * The tills on other computers that use this till's cluster. Anyone who has the certificate authority's key from
-     * this file can admit any client.
+     * The tills on other computers that use this till's cluster. Anyone with the certificate authority's key from this
+     * file can grant access to any client.
      */
     invited: keptRecord(join(dataDir, 'invited.json'), invitedRecord),
   }
@@ -183,7 +181,7 @@ function keptEach<Shape extends z.ZodType>(folder: string, shape: Shape) {
   }
 }
 
-/** Treats an unreadable file as missing. For values whose loss only repeats a check or a write. */
+/** Treats an unreadable file as missing. Use it for values whose loss only causes a check or a write to be repeated. */
 function orNothing<T, Kept extends { read(): Promise<T | undefined> }>(kept: Kept): Kept {
   return { ...kept, read: () => kept.read().catch(() => undefined) }
 }

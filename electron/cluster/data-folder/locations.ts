@@ -7,7 +7,7 @@ import { DataFolderFailure } from './failure'
 
 const APPLICATION = 'TickETCD Box Office'
 
-/** The facts about a machine that decide the default folders. Default: this machine. */
+/** The machine details that determine the default folders. Default: this machine. */
 export interface Surroundings extends OsUser {
   locations: Locations
 }
@@ -20,7 +20,7 @@ function home(): string {
     try {
       if (isAbsolute(find())) return find()
     } catch {
-      // The system does not know this user, as in some containers.
+      // The user is not in the system's user database, as happens in some containers.
     }
   }
   throw new DataFolderFailure(coded.start.noHome())
@@ -38,5 +38,5 @@ export function defaultCacheDir(at: Surroundings = here()): string {
   return at.locations.cacheFolder(APPLICATION, at)
 }
 
-/** Where a till unpacks its updates. They belong to the user, so `--data-dir` never decides which program runs. */
+/** Where a till unpacks its updates. They are stored per user, so `--data-dir` never affects which program runs. */
 export const versionsDir = (): string => join(defaultDataDir(), 'versions')

@@ -5,13 +5,13 @@ import { readJsonFile } from '../../platform/files/json-file'
 import { DataFolderFailure } from './failure'
 
 /**
- * Without a version check, a till would take newer formats of these files for damage, and would replace the files or
- * advise the user to.
+ * Without a version check, a till would mistake newer formats of these files for corruption, and would replace the files
+ * or advise the user to.
  */
 const irreplaceable = ['terminal.json', 'cluster.json', 'access.json', 'invited.json', 'ticket-key.json']
 const newer = z.object({ v: z.number().gt(1) })
 
-/** @throws DataFolderFailure where a newer release has written the folder in a format that this one does not know */
+/** @throws DataFolderFailure if a newer release has written the folder in a format that this release does not support */
 export async function refuseNewerFolder(dataDir: string): Promise<void> {
   for (const name of irreplaceable)
     if (await readJsonFile(join(dataDir, name), newer).catch(() => undefined))

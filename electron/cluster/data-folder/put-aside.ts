@@ -13,7 +13,7 @@ const ofApplication = [
   'window.json',
   'versions',
 ]
-/** What a system keeps at the root of a drive, and does not let anybody move. */
+/** System folders at the root of a drive, which cannot be moved. */
 const ofSystem =
   /^(System Volume Information|\$RECYCLE\.BIN|lost\+found|\.(Trashes|fseventsd|Spotlight-V100))$/i
 const asidePrefix = 'house-until-'

@@ -10,15 +10,15 @@ const runRecord = z.looseObject({
   /** The process's start time, as the system reports it. The pid alone may belong to another program by now. */
   startedAt: z.string(),
   host: z.enum(['browser', 'desktop']),
-  /** Its pages are the kiosk. */
+  /** Whether it runs as a kiosk. */
   isWindow: z.boolean().optional(),
-  /** It is about to end, so its address is of no use. */
+  /** The process is shutting down, so its address should not be used. */
   isEnding: z.boolean().optional(),
   /** It was started with `--demo`, and cannot sell yet. */
   isLoadingDemo: z.boolean().optional(),
-  /** Where a browser finds the application, with its token. The desktop host has none. */
+  /** The application's URL for a browser, including its token. The desktop host has none. */
   address: z.string().optional(),
-  /** Where the process takes orders from others of this data folder, with its token. */
+  /** The URL, including its token, at which the process accepts commands from other processes using this data folder. */
   control: z.string().optional(),
   /** The cluster's client endpoints; missing until they are known. */
   endpoints: z.array(z.string()).optional(),
@@ -26,12 +26,12 @@ const runRecord = z.looseObject({
   namespace: z.string().optional(),
 })
 
-/** `run.json`: the process that has the data folder, and where to find it. */
+/** `run.json`: the process that owns the data folder, and how to reach it. */
 export type RunRecord = z.infer<typeof runRecord>
 
 const pathIn = (dataDir: string) => join(dataDir, 'run.json')
 
-/** Readable by the owner only: the address holds the token. */
+/** The file is readable only by its owner, because the address contains the token. */
 export function writeRunRecord(dataDir: string, record: RunRecord): Promise<void> {
   return writeJsonFile(pathIn(dataDir), record)
 }
@@ -41,7 +41,7 @@ export function removeRunRecord(dataDir: string): Promise<void> {
   return rm(pathIn(dataDir), { force: true })
 }
 
-/** @returns what `run.json` says when the process it names may still be running, else undefined. */
+/** @returns the contents of `run.json` if its process may still be running, otherwise undefined */
 export async function readRunning(dataDir: string): Promise<RunRecord | undefined> {
   const record = await readJsonFile(pathIn(dataDir), runRecord)
   return record && !(await hasEnded(record)) ? record : undefined

@@ -1,9 +1,9 @@
-/** Encrypts secrets for storage on disk, if the computer can. */
+/** Encrypts secrets for storage on disk, if the computer supports it. */
 export interface SecretStore {
-  /** `file` means unencrypted: anyone who can read the file has the secrets, so only its owner may read it. */
+  /** `file` means unencrypted. Anyone who can read the file has the secrets, so it must be readable only by its owner. */
   keptBy(): Promise<'system' | 'file'>
   seal(text: string): Promise<string>
-  /** @throws when another person or another computer sealed it */
+  /** @throws if it was sealed by another user or on another computer */
   open(sealed: string): Promise<string>
 }
 

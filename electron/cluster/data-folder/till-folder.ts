@@ -6,12 +6,12 @@ export const clusterFolder = (...marks: string[]): string =>
   `clusters/${createHash('sha256').update(marks.join(' ')).digest('hex').slice(0, 12)}`
 
 /**
- * The subfolder that had the till's identity and journals at its last start.
- * @param usual the one that its access names; the data folder itself for its own nodes
+ * The subfolder that held the till's identity and journals at its last start.
+ * @param usual the subfolder from its access settings, or the data folder itself if it runs its own nodes
  */
 export async function lastTillFolder(dataDir: string, usual = ''): Promise<string> {
   return (await keptIn(dataDir).tillFolders.read())?.[usual] ?? usual
 }
 
-/** The subfolders of a till's folder that belong to the further terminals in its process. */
+/** The subfolders of a till's folder that belong to the extra terminals in its process. */
 export const hostedFolders = { unattended: 'unattended', secondDesk: 'second-cashier' }

@@ -2,7 +2,7 @@ import { ClusterFailure } from './model'
 
 const triesAtMost = 3
 
-/** Runs a long read of the newest revision, and begins it again if *Make room* deletes that revision meanwhile. */
+/** Runs a long read at the latest revision, and restarts it if *Reclaim space* compacts that revision in the meantime. */
 export async function fromTheNewest<T>(read: () => Promise<T>, onAgain?: () => void): Promise<T> {
   for (let tries = 1; ; tries++) {
     try {

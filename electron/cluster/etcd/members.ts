@@ -1,16 +1,16 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { type ClusterCare, ClusterFailure, type EtcdMember } from './model'
 
-/** etcd changes its members only when all of them were in touch for five seconds (`HealthInterval`). */
+/** etcd only changes its membership once all members have been connected for five seconds (`HealthInterval`). */
 const settledMs = 30_000
 const againMs = 250
 
 /**
- * Adds a member to the running cluster. It copies all data as a learner, so it can never cost the quorum, and is
+ * Adds a member to the running cluster. It copies the data as a learner, so it cannot endanger the quorum, and is
  * promoted as soon as it has caught up.
- * @param start called once the cluster knows the member, which can then be started
+ * @param start called to start the member once it has been added to the cluster
  * @param withinMs how long catching up may take, unless `signal` aborts
- * @throws ClusterFailure, also if a member already has that address; the cluster is then unchanged
+ * @throws ClusterFailure, including when a member already has that address; the cluster is left unchanged
  */
 export async function admitMember(
   care: ClusterCare,
@@ -33,17 +33,18 @@ export async function admitMember(
 }
 
 /**
- * Removes a member from the running cluster. A leader hands over its leadership first.
- * @throws ClusterFailure when too few would be left, or too few answer
+ * Removes a member from the running cluster. A leader transfers its leadership first.
+ * @throws ClusterFailure if too few members would remain, or too few respond
  */
 export async function dismissMember(care: ClusterCare, member: EtcdMember): Promise<void> {
   const heir = (await care.members()).find(each => each.memberId !== member.memberId && !each.learner)
-  // Ignore a failure: the member may not lead, or the heir may be dead. The remaining members can elect a leader.
+  // Ignore a failure: the member may not be the leader, or the successor may be dead. The remaining members can elect a
+  // leader.
   if (heir) await care.moveLeader(heir.memberId).catch(() => {})
   await removed(care, member.memberId)
 }
 
-/** Removes learners left by an interrupted try: etcd allows only one learner at a time. */
+/** Removes learners left by an interrupted attempt, because etcd allows only one learner at a time. */
 export async function removeLearners(care: ClusterCare): Promise<void> {
   const members = await care.members({ agreed: true })
   for (const { memberId } of members.filter(({ learner }) => learner)) await care.remove(memberId)
@@ -78,8 +79,8 @@ async function promoted(
 }
 
 /**
- * Applies a membership change exactly once. After a lost answer, as during a change of leader, it checks the member
- * list before it retries.
+ * Applies a membership change exactly once. If a response is lost, for example during a leader change, it checks the
+ * member list before retrying.
  */
 async function settled<T>(
   care: ClusterCare,
@@ -94,11 +95,11 @@ async function settled<T>(
     } catch (error) {
       if (!(error instanceof ClusterFailure)) throw error
       isOpen ||= error.kind === 'outcome-unknown'
-      // Unless an answer was lost, a matching member list is not the result of our change.
+      // A matching member list can only be the result of our change if a response was lost.
       const members = isOpen ? await care.members().catch(() => undefined) : undefined
       const done = members && outcome(members)
       if (done !== undefined) return done
-      // After a lost answer, a refusal may mean that the change is done and the list came from a lagging member.
+      // After a lost response, a rejection may mean that the change was applied and the list came from a lagging member.
       if ((error.kind === 'refused' && !isOpen) || performance.now() > giveUpAt) throw error
       await pause(againMs)
     }

@@ -3,8 +3,8 @@ import { MessageError } from '#shared/languages/coded'
 import type { ClusterAccess } from './access/model'
 
 /**
- * etcd's types as the rest of the application uses them: revisions and versions are numbers (etcd counts from 1 and
- * stays far below 2^53 here), keys and values are text, lease ids are opaque text. Keys never include the namespace,
+ * etcd's types as the rest of the application uses them. Revisions and versions are numbers (etcd counts from 1 and stays
+ * far below 2^53 here), keys and values are strings, and lease ids are opaque strings. Keys never include the namespace,
  * which the connection adds and strips.
  */
 export interface KeyValue {
@@ -13,18 +13,18 @@ export interface KeyValue {
   createRevision: number
   modRevision: number
   version: number
-  /** The lease the key hangs on, or undefined when it lives until it is deleted. */
+  /** The lease that the key is attached to, or undefined if the key does not expire. */
   leaseId: string | undefined
 }
 
-/** What must hold for a transaction's `success` list to run. All compares see the state before the transaction. */
+/** A condition for running a transaction's `success` list. All compares see the state before the transaction. */
 export type Compare =
   | { key: string; target: 'create' | 'mod' | 'version'; is: '=' | '!=' | '<' | '>'; revision: number }
   | { key: string; target: 'value'; is: '=' | '!='; value: string }
-  /** Every key from `key` up to, not including, `rangeEnd`. */
+  /** Every key from `key` (inclusive) to `rangeEnd` (exclusive). */
   | { key: string; rangeEnd: string; target: 'create' | 'mod'; is: '=' | '<' | '>'; revision: number }
 
-/** One step of a transaction. A key may be written once in a transaction, nested ones counted. */
+/** One operation in a transaction. A key may be written only once per transaction, including nested transactions. */
 export type Op =
   | { op: 'put'; key: string; value: string; leaseId?: string | undefined; ignoreLease?: boolean }
   | { op: 'delete'; key: string }
@@ -39,7 +39,7 @@ export interface Txn {
   failure?: readonly Op[]
 }
 
-/** The answer to one `Op`, in the order of the list that ran. */
+/** The result of one `Op`. Results are in the order of the list that ran. */
 export type OpResult =
   | { op: 'put' | 'delete'; count: number }
   | { op: 'get'; kvs: KeyValue[]; count: number }
@@ -50,11 +50,11 @@ export interface TxnResult {
   /** The store's revision after the transaction. */
   revision: number
   results: OpResult[]
-  /** What the transaction wrote, if the call asked `withFormer`. */
+  /** The keys that the transaction wrote, if it was sent with `withFormer`. */
   written?: KeyWrite[]
 }
 
-/** A key before and after a transaction. A side is undefined where the key did not exist. */
+/** A key before and after a transaction. Either side is undefined if the key did not exist at that point. */
 export interface KeyWrite {
   key: string
   former: Pick<KeyValue, 'value' | 'leaseId'> | undefined
@@ -62,11 +62,11 @@ export interface KeyWrite {
 }
 
 export interface RangeResult {
-  /** Changes when the cluster was made anew: revisions seen before mean nothing then. */
+  /** Changes when the cluster is recreated, which invalidates all previously seen revisions. */
   clusterId: string
   revision: number
   kvs: KeyValue[]
-  /** Keys in the range, also those past `limit`. */
+  /** The number of keys in the range, including those beyond `limit`. */
   count: number
   more: boolean
 }
@@ -77,10 +77,10 @@ export type KeyValueChange =
   | { type: 'delete'; key: string; revision: number; former?: KeyValue }
 
 /**
- * Why a call did not answer with a result:
- * - `refused`: etcd looked at it and said no; nothing was changed, and asking again says the same;
- * - `unavailable`: it was certainly not carried out (nobody reachable took it); trying later is safe;
- * - `outcome-unknown`: it may have been carried out, or may still be. Only a write ever ends so.
+ * Why a call failed:
+ * - `refused`: etcd rejected the request; nothing changed, and a retry would fail the same way;
+ * - `unavailable`: the request was definitely not applied, because no reachable member accepted it; it is safe to retry;
+ * - `outcome-unknown`: the request may have been applied, or may yet be. This only happens to writes.
  */
 export type FailureKind = 'refused' | 'unavailable' | 'outcome-unknown'
 
@@ -90,22 +90,25 @@ export class ClusterFailure extends MessageError {
     readonly kind: FailureKind,
     message: Message,
     /**
-     * The cause, if it is one that callers act on. The first write that fails with `no-space` is `outcome-unknown`, because
-     * etcd applies the write that exceeds its quota and still returns the error. But it was answered, so no copy is in
-     * flight and a read shows its outcome.
+     * The cause, if it is one that callers act on. The first write that fails with `no-space` is `outcome-unknown`,
+     * because etcd applies the write that exceeds its quota and still returns the error. However, etcd did respond, so
+     * the write is no longer in flight and a read reveals its outcome.
      */
     readonly reason?:
       | 'lease-not-found'
       | 'compacted'
       | 'no-space'
       | 'corrupt'
-      /** The request itself is wrong, whatever the cluster holds: a fault of ours. */
+      /** The request is invalid regardless of the cluster's contents, which means a bug in our code. */
       | 'malformed'
       | 'permission-denied'
-      /** Never sent: the venue is at a higher level than this release knows, or at a lower one than the value needs. */
+      /**
+       * Never sent, because the venue's format version is higher than this release supports, or lower than the value
+       * requires.
+       */
       | 'house-newer'
       | 'house-older'
-      /** Never sent: changes are coming back after a restore, or one that could not has locked a key. */
+      /** Never sent, because changes are being recovered after a restore, or an unrecoverable change has locked a key. */
       | 'recovering'
       | 'locked'
       | 'closed',
@@ -118,22 +121,22 @@ export class ClusterFailure extends MessageError {
 export const isFull = (error: unknown): error is ClusterFailure =>
   error instanceof ClusterFailure && error.reason === 'no-space'
 
-/** Whether the cluster refuses all writes until a person repairs it: it is full, or has damaged data. */
+/** Whether the cluster rejects all writes until it is repaired manually, because it is full or corrupt. */
 export function needsMending(error: unknown): error is ClusterFailure {
   return error instanceof ClusterFailure && (error.reason === 'no-space' || error.reason === 'corrupt')
 }
 
 export interface RangeOptions {
-  /** Reads the past at this revision; the newest state when absent. */
+  /** The revision to read at. Defaults to the latest. */
   revision?: number | undefined
   limit?: number | undefined
   keysOnly?: boolean
   countOnly?: boolean
-  /** Only the keys that were last written after this revision. etcd still reads the others, and `count` has them. */
+  /** Returns only keys last written after this revision. etcd still reads the others, and `count` includes them. */
   writtenAfter?: number | undefined
 }
 
-/** A bounded wait for an answer; the connection has its own defaults. */
+/** Overrides the connection's default timeout for one call. */
 export interface CallOptions {
   deadlineMs?: number | undefined
 }
@@ -142,7 +145,7 @@ export interface CallOptions {
 export interface MemberDetails {
   version: string
   leader: boolean
-  /** Follows without a vote until it is promoted. */
+  /** Replicates the data, but does not vote until it is promoted. */
   learner: boolean
   raftIndex: number
   appliedIndex: number
@@ -153,23 +156,26 @@ export interface MemberDetails {
   alarms: string[]
 }
 
-/** What one member answers; `problem` instead when it did not. */
+/** A member's status, or a `problem` if it did not respond. */
 export type MemberStatus = { endpoint: string } & (
   | ({
       answers: true
       roundTripMs: number
-      /** Hexadecimal, as etcd's own tools write it. */
+      /** In hexadecimal, as shown by etcd's own tools. */
       memberId?: string
       raftTerm?: number
-      /** In a cluster with users, only `root` may. Before etcd 3.5.32 and 3.6.12 only `root` gets the details, too. */
+      /**
+       * In a cluster with users, this is true only for `root`. Before etcd 3.5.32 and 3.6.12, the details are also
+       * restricted to `root`.
+       */
       mayMaintain: boolean
-      /** This till signs in with a password, or was refused something. */
+      /** Set if this till signs in with a password, or has had a request denied. */
       hasUsers?: true
     } & Partial<MemberDetails>)
   | { answers: false; problem: string }
 )
 
-/** One member as the cluster lists it, whether it runs or not. */
+/** An entry in the cluster's member list. The member need not be running. */
 export interface EtcdMember {
   memberId: string
   /** Empty until it has started for the first time. */
@@ -179,19 +185,22 @@ export interface EtcdMember {
   learner: boolean
 }
 
-/** Cluster maintenance; no sale needs any of it. All ids are hexadecimal. */
+/** Cluster maintenance operations, none of which is needed for a sale. All ids are hexadecimal. */
 export interface ClusterCare {
-  /** The list from any member that answers, even without a quorum. With `agreed`: a quorum's list, never stale. */
+  /**
+   * Gets the member list from any responding member, even without a quorum. With `agreed`, it requires a quorum and is
+   * never stale.
+   */
   members(options?: { agreed?: boolean }): Promise<EtcdMember[]>
   /** The member's metrics in Prometheus text format; rejects if they cannot be reached. */
   metrics(endpoint: string): Promise<string>
-  /** Gives the space of what was deleted back to the disk. The member answers nobody until it is done. */
+  /** Releases the disk space used by deleted data. The member is unresponsive until this finishes. */
   defragment(endpoint: string): Promise<void>
   /** Each alarm with the id of the member that raised it; `0` means all members. Needs a quorum. */
   alarms(): Promise<{ memberId: string; alarm: string }[]>
   /** Clears the alarms whose cause may be gone: space alarms, and alarms of removed members. */
   disarm(): Promise<void>
-  /** Lets another member lead. */
+  /** Transfers leadership to another member. */
   moveLeader(toMemberId: string): Promise<void>
   /** @returns the new member's id. It has no vote until it is promoted. */
   addLearner(peerUrl: string): Promise<string>
@@ -200,24 +209,24 @@ export interface ClusterCare {
   remove(memberId: string): Promise<void>
 }
 
-/** The one way to the cluster. Everything it rejects with is a `ClusterFailure`. */
+/** The only interface to the cluster. It always rejects with a `ClusterFailure`. */
 export interface Connection {
-  /** The endpoints in use. A connection that was given all members follows them as they come and go. */
+  /** The endpoints in use. A connection that was given all the members follows membership changes. */
   readonly endpoints: readonly string[]
   readonly namespace: string
   /** The current access settings, for code that opens its own connection. */
   readonly access: ClusterAccess & { namespace: string }
   /**
-   * Switches to new endpoints or credentials of the same cluster. Calls and watches continue; calls in flight get a few
-   * seconds to finish.
-   * @param access.isInOrder exactly these endpoints are asked, in this order, and open connections to them stay
+   * Switches to new endpoints or credentials for the same cluster. Calls and watches continue, and calls in flight get a
+   * few seconds to finish.
+   * @param access.isInOrder use exactly these endpoints, in this order, and keep any open connections to them
    */
   moveTo(access: Pick<ClusterAccess, 'endpoints' | 'credentials'> & { isInOrder?: boolean }): void
 
   get(key: string, options?: CallOptions & { revision?: number | undefined }): Promise<KeyValue | undefined>
   /** A possibly stale read from any member, for features that must work without a quorum. */
   getOld(key: string): Promise<KeyValue | undefined>
-  /** One linearizable read of the keys from `from` up to, not including, `to`. Retried, within bounds. */
+  /** A linearizable read of the keys from `from` (inclusive) to `to` (exclusive), with bounded retries. */
   range(from: string, to: string, options?: RangeOptions & CallOptions): Promise<RangeResult>
   /** Every key that starts with `prefix`, page by page, all at one revision. */
   pages(
@@ -225,11 +234,12 @@ export interface Connection {
     options?: Pick<RangeOptions, 'revision' | 'keysOnly' | 'writtenAfter'> & { pageSize?: number },
   ): AsyncIterable<RangeResult>
   /**
-   * Makes a quorum write a no-op to its disks. Retried, within bounds.
-   * @param options.atOnce asks all members in parallel; asked in turn, each silent member would cost a deadline
+   * Commits a no-op to the disks of a quorum, with bounded retries.
+   * @param options.atOnce tries all members in parallel, because trying them in turn costs a timeout for each
+   * unresponsive one
    */
   confirm(options?: CallOptions & { atOnce?: boolean }): Promise<void>
-  /** When a quorum last confirmed a transaction, by `performance.now()`; 0: never. */
+  /** The `performance.now()` time at which a quorum last confirmed a transaction, or 0 if it never has. */
   readonly confirmedAt: number
   /** Sent exactly once, to one member. */
   txn(txn: Txn, options?: CallOptions & { withFormer?: boolean }): Promise<TxnResult>
@@ -237,26 +247,29 @@ export interface Connection {
   leases: {
     /** @returns the new lease's id. */
     grant(ttlSeconds: number, options?: CallOptions): Promise<string>
-    /** Sets it back to its full time. @returns the seconds it now has; a failure `lease-not-found` when it is over. */
+    /**
+     * Resets the lease to its full TTL. @returns the seconds remaining; fails with `lease-not-found` if the lease has
+     * expired.
+     */
     renew(leaseId: string, options?: CallOptions): Promise<number>
     revoke(leaseId: string, options?: CallOptions): Promise<void>
-    /** @returns seconds left, or -1 when it is over. */
+    /** @returns the seconds remaining, or -1 if the lease has expired. */
     timeToLive(leaseId: string, options?: CallOptions): Promise<number>
   }
 
-  /** Opens a raw watch on the keys under `prefix` from `startRevision` on. `cluster/watch` is its only user. */
+  /** Opens a raw watch on the keys under `prefix`, starting at `startRevision`. Only `cluster/watch` uses this. */
   openWatch(request: WatchRequest): WatchStream
   /**
-   * Calls `listener` when an answer comes from a different cluster than the last.
-   * @returns the way to stop listening.
+   * Calls `listener` when a response comes from a different cluster than the previous one.
+   * @returns a function that removes the listener.
    */
   onClusterChanged(listener: (clusterId: string) => void): () => void
 
-  /** Asks every endpoint by itself, side by side; one that does not answer within `deadlineMs` has a `problem`. */
+  /** Queries each endpoint individually, in parallel. One that does not respond within `deadlineMs` gets a `problem`. */
   members(options?: CallOptions): Promise<MemberStatus[]>
   /**
-   * The whole store of one member, every namespace of it, as `etcdctl snapshot save` writes it to a file. It comes from
-   * a follower where there is one, which has less to do.
+   * Streams one member's entire store, including all namespaces, in the format of `etcdctl snapshot save`. It uses a
+   * follower if possible, because followers are less busy.
    */
   snapshot(): AsyncIterable<SnapshotPart>
   compact(revision: number): Promise<void>
@@ -266,7 +279,7 @@ export interface Connection {
 
 export interface SnapshotPart {
   bytes: Uint8Array
-  /** How much follows after this part. */
+  /** The number of bytes remaining after this part. */
   remainingBytes: number
 }
 
@@ -275,19 +288,19 @@ export interface WatchRequest {
   startRevision: number
   /** Each change also has the key's `former` state. */
   withFormer?: boolean | undefined
-  /** The endpoint whose watch just failed: another one is taken if one answers. */
+  /** The endpoint whose watch just failed. A different one is used if available. */
   avoid?: string | undefined
-  /** Revisions come whole and in order. */
+  /** Revisions are delivered complete and in order. */
   onResponse(response: WatchResponse): void
-  /** Called once, whatever the reason, except after `close`; no response follows. */
+  /** Called once when the watch ends for any reason other than `close`. No responses follow. */
   onEnd(failure: ClusterFailure): void
 }
 
 export interface WatchResponse {
   clusterId: string
-  /** The member's revision when it made the response; a member may be behind the one asked before. */
+  /** The member's revision when it sent the response. A member may lag behind the one used before. */
   revision: number
-  /** The first response: the watch is established. */
+  /** True for the first response, which confirms that the watch is established. */
   created: boolean
   changes: KeyValueChange[]
 }

@@ -1,7 +1,7 @@
 import type { Connection, KeyValue } from './model'
 import { get, maxOps, valueAt } from './txn'
 
-/** Yields each key with what it holds. A request reads many keys, and the counter gets its turn between two. */
+/** Yields each key with its value. Keys are read in batches, so that counter sales can run between requests. */
 export async function* readEach(
   connection: Connection,
   keys: Iterable<string>,
@@ -14,7 +14,10 @@ export async function* readEach(
   }
 }
 
-/** Those of the keys that exist. Many keys are read in several requests, and so not at one revision. */
+/**
+ * Reads the given keys, omitting those that do not exist. A long list takes several requests, so it is not read at a
+ * single revision.
+ */
 export async function readKeys(
   connection: Connection,
   keys: Iterable<string>,

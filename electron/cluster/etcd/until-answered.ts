@@ -2,10 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { ClusterFailure, needsMending } from './model'
 
 /**
- * Retries `work` while the cluster does not answer or needs repair.
- * @param options.againMs between two tries
- * @param options.evenRefused also retry after a refusal: permissions may be granted later
- * @throws what `work` throws otherwise, and when `signal` aborts
+ * Retries `work` while the cluster is unreachable or needs repair.
+ * @param options.againMs the delay between attempts
+ * @param options.evenRefused also retry after a rejection, because permissions may be granted later
+ * @throws any other error from `work`, or when `signal` aborts
  */
 export async function untilAnswered<T>(
   work: () => Promise<T>,

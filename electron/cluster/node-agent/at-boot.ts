@@ -10,10 +10,13 @@ import { mkdir, rm } from '../../platform/os/file-system'
 /** The node agent's last argument when the system starts it. */
 export const byItself = '--by-itself'
 
-/** What the node agent needs to find etcd. Windows may not have loaded the user's profile at boot. */
+/** The environment variables that the node agent needs to find etcd. Windows may not have loaded the user's profile at boot. */
 const passedOn = /^(PATH|ETCD_BIN|TICKETCD_CACHE_DIR|ELECTRON_RUN_AS_NODE|(LOCAL)?APPDATA)$/i
 
-/** Tells the system to start this very node agent, or no longer. Each start repeats it, so the entry follows an update. */
+/**
+ * Registers or unregisters this node agent to start at boot. It runs at every start, so the entry stays correct after an
+ * update.
+ */
 export async function startAtBoot(
   script: string,
   dataDir: string,
@@ -22,7 +25,7 @@ export async function startAtBoot(
 ): Promise<void> {
   const variables = Object.entries(process.env).filter(([name]) => passedOn.test(name))
   const program = {
-    // resources/package/installer/installer.nsh knows this prefix.
+    // resources/package/installer/installer.nsh depends on this prefix.
     name: `ticketcd-keeper-${createHash('sha256').update(dataDir).digest('hex').slice(0, 8)}`,
     applicationId,
     node: process.execPath,

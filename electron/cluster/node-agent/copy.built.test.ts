@@ -14,12 +14,12 @@ import { nodeLogPath } from '../etcd/local/node-log'
 const patiently = { timeout: 90_000 }
 
 describe.skipIf(!mayMakeNetworks())(
-  'a main computer and a copy (needs network namespaces)',
+  'a primary and a standby (needs network namespaces)',
   { timeout: 400_000 },
   () => {
     beforeAll(ensureBuilt)
 
-    it('joins through a one-way firewall, takes over, and gets back what the old computer did alone', async () => {
+    it('joins through a one-way firewall, fails over, and recovers the changes that the old primary made alone', async () => {
       using site = new Site()
       const office = await openVenueAt(site.add('office'))
       expect(office.plug.packetsSent()).toBe(0)
@@ -62,7 +62,7 @@ describe.skipIf(!mayMakeNetworks())(
       await foyer.sell(2)
       expect(await lackedAt(foyer, office)).toEqual([soldAlone])
 
-      // A month later, the old main computer is switched on alone.
+      // A month later, the old primary is switched on alone.
       await foyer.shutDown()
       await office.stayOffFor(30 * 24)
       await office.switchOn()
@@ -72,13 +72,13 @@ describe.skipIf(!mayMakeNetworks())(
       await untilCopy(office)
       await office.sell()
       await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([])
-      // Its refund has come back too, so that seat is free.
+      // Its refund has been recovered too, so that seat is available.
       await foyer.sell(3)
       expect(readdirSync(office.dataDir)).toContainEqual(expect.stringMatching(/^etcd-until-/))
       expect(await office.command('audit')).toMatchObject({ ok: true, orders: 6 })
     })
 
-    it('brings a copy up to date that was off for a year, so that it can take over', async () => {
+    it('catches up a standby that was off for a year, so that it can take over', async () => {
       using site = new Site()
       const office = await openVenueAt(site.add('office'))
       const foyer = await site.join('foyer', office)
@@ -87,7 +87,7 @@ describe.skipIf(!mayMakeNetworks())(
       await foyer.stayOffFor(365 * 24)
       for (let n = 0; n < entriesPerSnapshot; n++) await office.sell()
       await office.asAdmin(page => page.cluster.begin({ task: 'compact' }))
-      // After a start, the main computer has only the log since its last snapshot.
+      // After a restart, the primary only has the log since its last snapshot.
       await office.shutDown()
       await office.switchOn()
       await office.sell()
@@ -106,13 +106,13 @@ describe.skipIf(!mayMakeNetworks())(
       expect(await foyer.command('audit')).toMatchObject({ ok: true })
     })
 
-    it('names the seat that was sold twice when the main computer had only lost its cable', async () => {
+    it('reports the seat that was sold twice when the primary was only unplugged from the network', async () => {
       using site = new Site()
       const office = await openVenueAt(site.add('office'))
       const foyer = await site.join('foyer', office)
       await untilCopy(foyer)
       office.plug.cut()
-      // The power fails at each step of the take-over.
+      // The power fails at each step of the failover.
       for (const made of ['next/snapshot.db', 'next/node', undefined]) {
         foyer.command('take-over').catch(() => {})
         const isThere = async () => made && existsSync(await foyer.inNodeAgentsFolder(made))

@@ -15,7 +15,7 @@ import {
 import { nameIn } from './rules/view'
 import { isServing, leaderIn } from './rules/word'
 
-/** What people decide about the computers. A decision goes into the roll, and the leader's node agent carries it out. */
+/** Admin decisions about the computers. Each is recorded in the roster, and the leader's node agent carries it out. */
 export function decisions({ identity, memory, sight }: NodeAgentDependencies, links: AgentLinks, node: OwnNode) {
   const change = (edit: (roster: Roster) => Roster) =>
     memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))
@@ -65,7 +65,7 @@ export function decisions({ identity, memory, sight }: NodeAgentDependencies, li
       await change(roster => withKeepsData(roster, id, keepsData))
     },
 
-    /** A stolen computer is shut out even if selling stops without it. */
+    /** A stolen computer's access is revoked even if sales cannot continue without it. */
     async strike({ id, isStolen }: { id: string; isStolen: boolean }): Promise<void> {
       if (id === identity.id) throw refused('itself')
       if (isStolen) nameOf(id)
@@ -81,7 +81,7 @@ export function decisions({ identity, memory, sight }: NodeAgentDependencies, li
       else links.all.get(id)?.send({ is: 'drill' })
     },
 
-    /** The node starts with a quota that fits its data. Where it is the only voter, selling waits for it. */
+    /** The node restarts with a quota that fits its data. If it is the only voter, sales pause until it is back. */
     async restartNode(id: string): Promise<void> {
       if (id === identity.id) await node.restart()
       else links.all.get(id)?.send({ is: 'restart' })

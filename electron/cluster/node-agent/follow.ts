@@ -14,11 +14,11 @@ import type { AgentUpdate } from './news'
 import type { AgentCommands } from './orders'
 import { refused } from './refuse'
 
-/** A data folder's node agent, as the application or a command has it. */
+/** The handle that the application or a command holds on a data folder's node agent. */
 export interface NodeAgent extends ObservableState<AgentUpdate> {
   /** @throws Refusal */
   ask: ControlCaller<AgentCommands>
-  /** Ends the node agent and its node, unless it is to stay or has other followers. */
+  /** Stops the node agent and its node, unless it is set to keep running or has other followers. */
   close(): Promise<void>
 }
 
@@ -26,7 +26,7 @@ export interface AgentFollowOptions {
   dataDir: string
   /** The node agent's subfolder. */
   keeper: string
-  /** On a computer that keeps data, the node agent outlasts this process. */
+  /** On a computer that stores data, the node agent keeps running after this process exits. */
   stays?: boolean | undefined
   log: Log
 }
@@ -35,7 +35,7 @@ const startsWithinMs = 60_000
 const startAgainMs = 1_000
 
 /**
- * Follows the node agent of a data folder. It is started if none runs, if it dies, or if it is of an older version.
+ * Connects to a data folder's node agent. Starts a new one if none is running, if it dies, or if it is an older version.
  * @throws DataFolderFailure
  */
 export async function followNodeAgent(options: AgentFollowOptions): Promise<NodeAgent> {
@@ -96,7 +96,7 @@ async function reach(options: AgentFollowOptions, onNews: (news: AgentUpdate) =>
   throw dataFolderFailure(folder, new Error('its background process does not answer'))
 }
 
-/** @returns undefined if the node agent ends before its first news */
+/** @returns undefined if the node agent exits before sending its first update */
 async function hear(address: string, onNews: (news: AgentUpdate) => void) {
   const heard = toldState<AgentUpdate | undefined>(undefined)
   const line = await callAt<AgentCommands, AgentUpdate>(address, news => {
@@ -122,7 +122,7 @@ function startNodeAgent({ dataDir, keeper }: AgentFollowOptions) {
   return { status: () => (child.signalCode ? 0 : child.exitCode), complaint: () => complaint.trim() }
 }
 
-/** @throws Refusal `COMPUTERS_REFUSED` in a venue whose computers are not the cluster */
+/** @throws Refusal `COMPUTERS_REFUSED` if the venue's computers do not form the cluster */
 export function requireNodeAgent(nodeAgent: NodeAgent | undefined): NodeAgent {
   if (!nodeAgent) throw refused('not-shared')
   return nodeAgent

@@ -1,4 +1,4 @@
-/** The node agent as the rest of the application sees it. */
+/** The node agent's interface to the rest of the application. */
 
 export { followNodeAgent, type NodeAgent, requireNodeAgent } from './follow'
 export { foundVenue } from './joining/found'

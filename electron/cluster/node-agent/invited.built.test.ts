@@ -17,7 +17,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
   beforeAll(ensureBuilt)
 
   it.skipIf(!hasOldPackage)(
-    'of release 0.10.0 go on without a new code (needs the git history)',
+    'from release 0.10.0 keep working without a new code (needs the git history)',
     async () => {
       using site = new Site()
       const [office, hatch] = [site.add('office'), site.add('hatch')]
@@ -55,7 +55,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     },
   )
 
-  it('restore their own backup while nobody can sign in, and the old computer joins them', async () => {
+  it('restore their own backup while signing in is impossible, and the old computer joins them', async () => {
     using site = new Site()
     const office = await openVenueAt(site.add('office'))
     const hatch = await site.join('hatch', office, [])
@@ -76,7 +76,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     expect(await hatch.command('audit')).toMatchObject({ ok: true, orders: 6 })
   })
 
-  it('stay apart from another venue that gets their addresses, and are replaced in one step', async () => {
+  it('stay separate from another venue that gets their addresses, and are replaced in one step', async () => {
     using site = new Site()
     const [office, neighbour] = await Promise.all([
       openVenueAt(site.add('office')),
@@ -93,7 +93,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     await office.asAdmin(page => page.computers.replace({ id }))
     await foyer.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
     const [next, code] = [site.add('next'), await shownCode(office)]
-    // The power fails as soon as the venue has taken the code.
+    // The power fails as soon as the venue has accepted the code.
     const cutShort = next.switchOn('--join', code).catch(() => {})
     await office.sees('the new computer', ({ computers }) =>
       computers.some(({ name }) => name.includes('next')),
@@ -109,7 +109,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     expect(await lackedAt(next, office, foyer)).toEqual([])
   })
 
-  it('sell nothing once they are shut out, also on the main computer’s own machine', async () => {
+  it('cannot sell once their access is revoked, even on the primary’s own machine', async () => {
     using site = new Site()
     const office = await openVenueAt(site.add('office'))
     const beside = new Computer('office', join(site.folder, 'beside'), office.plug)

@@ -1,6 +1,6 @@
 /**
- * The node agent's process: `keeper DATA_FOLDER SUBFOLDER`. It is apart from the till, so that a busy till cannot stall
- * the votes, and a closed one does not take its node along. docs/internals/computers.md says what it does.
+ * The node agent's process: `keeper DATA_FOLDER SUBFOLDER`. It is separate from the till, so that a busy till cannot
+ * stall voting and closing the till does not stop its node. See docs/internals/computers.md.
  */
 
 import { join } from 'node:path'
@@ -15,16 +15,16 @@ import type { AgentUpdate } from './news'
 import type { AgentCommands } from './orders'
 import { runNodeAgent } from './run'
 
-/** The process that has started it gets this long to call. */
+/** How long the parent process has to connect. */
 const calledWithinMs = 30_000
 const lookEveryMs = 2_000
 
 const [script = '', dataDir = '', subfolder = '', startedHow] = process.argv.slice(1)
 const folder = join(dataDir, subfolder)
-// Its parent reads why it did not start, and may be gone later.
+// The parent reads startup errors from stderr, but may exit later.
 process.stderr.on('error', () => {})
 
-/** The data folder may have joined another venue, or be gone. */
+/** The data folder may have joined another venue or been deleted. */
 const isInUse = () =>
   readAccess(dataDir).then(
     access => access?.keeper === subfolder,

@@ -1,7 +1,7 @@
 import type { Topology } from '#shared/computers/topology'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 
-/** What a node agent tells the processes that follow it, at each change. */
+/** The state that a node agent sends to its followers on every change. */
 export interface AgentUpdate {
   version: string
   house: Topology
@@ -9,7 +9,7 @@ export interface AgentUpdate {
   endpoints: string[]
   /** The computers' names, by their endpoints. */
   names: Record<string, string>
-  /** This computer's node, while it has everything. */
+  /** This computer's node, while it has all the data. */
   ownEndpoint?: string | undefined
   inviting: Pick<InvitationsState, 'invitation' | 'ended'>
 }

@@ -21,7 +21,7 @@ describeOnWindows('a primary and its standby on Windows', windows => {
     return false
   }
 
-  it('copies the data, stays awake, and starts without a question after a logoff', async () => {
+  it('copies the data, stays awake, and starts without a prompt after a logoff', async () => {
     const primary = await startTill(windows, office)
     await primary.setUp()
     await primary.sell(0)
@@ -39,7 +39,7 @@ describeOnWindows('a primary and its standby on Windows', windows => {
     await windows.endSession()
     expect(await logIn(windows.path(office))).toContain('"app-closed"')
 
-    // Without a till, the node's own process has to notice the logoff.
+    // With no till running, the node agent has to detect the logoff itself.
     windows.start(windows.node(`${windows.packageFolder}\\out\\main\\keeper.js`, office, nodeAgent, byItself))
     await until('the node runs', async () => (await readRecord(folder))?.lastRun?.isClean === false)
     await until('etcd runs', () => readFile(join(folder, 'processes.json')))

@@ -1,10 +1,10 @@
 import type { RunningNodeAgent } from './run'
 
-/** What a process that follows a node agent can tell it. */
+/** The commands that a follower process can send to a node agent. */
 export type AgentCommands = RunningNodeAgent['orders'] & {
-  /** It goes on without followers, as long as its computer keeps data. */
+  /** Keeps the node agent running without followers, as long as its computer stores data. */
   stay(): void
-  /** The caller is about to go. @returns whether the node agent ends therefore */
+  /** The caller is about to disconnect. @returns whether the node agent will exit as a result */
   leave(): boolean
   end(): void
 }

@@ -8,7 +8,7 @@ export interface AgentFolders {
   folder: string
 }
 
-/** What every part of a running node agent starts from. */
+/** The dependencies shared by every part of a running node agent. */
 export interface NodeAgentDependencies extends AgentFolders {
   identity: Identity
   memory: AgentMemory

@@ -9,7 +9,7 @@ import type { KeyPair } from '../etcd/certificates'
 import { roster } from './rules/roster'
 import { reached } from './rules/word'
 
-/** `house.json`: what a computer remembers of its venue. */
+/** `house.json`: a computer's persistent record of its venue. */
 const venueRecord = z.looseObject({
   v: z.literal(1),
   roll: roster,
@@ -18,9 +18,9 @@ const venueRecord = z.looseObject({
   lastRun: z.object({ at: z.number(), isClean: z.boolean() }).optional(),
   /** When its node last had a leader. */
   ledAt: z.string().optional(),
-  /** The name of the embedded node that it takes over from its application. */
+  /** The name of the embedded node that the node agent takes over from its application. */
   adopts: z.string().optional(),
-  /** The record of a take-over or restore, until it is left for the till. */
+  /** The record of a failover or restore, kept until it is handed to the till. */
   owes: z.unknown().optional(),
 })
 export type VenueRecord = z.infer<typeof venueRecord>
@@ -35,7 +35,7 @@ export interface Identity extends KeyPair {
 export const idOf = ({ fingerprint256 }: { fingerprint256: string }): string =>
   fingerprint256.replaceAll(':', '').toLowerCase()
 
-/** Reads the key in a node agent's folder, or draws one. */
+/** Reads the key from a node agent's folder, or generates one. */
 export async function identityIn(folder: string): Promise<Identity> {
   const path = join(folder, 'key.json')
   let pair: KeyPair | undefined = await readJsonFile(path, keyRecord)
@@ -55,7 +55,10 @@ export const writeRecord = (folder: string, record: VenueRecord) => writeJsonFil
 
 export type AgentMemory = ReturnType<typeof remember>
 
-/** The record of a running node agent. A change counts at once, so that a full disk cannot keep a node from stepping down. */
+/**
+ * The record of a running node agent. Changes take effect before they are saved, so that a full disk cannot stop a node
+ * from stepping down.
+ */
 export function remember(folder: string, read: VenueRecord) {
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const listeners: ((before: VenueRecord['roll']) => void)[] = []
@@ -76,7 +79,7 @@ export function remember(folder: string, read: VenueRecord) {
     },
     set,
     save: () => queue.execute(() => write(now)),
-    /** For a change that nobody may hear of before it is on the disk. */
+    /** For a change that must not be visible until it is on disk. */
     commit: (edit: (record: VenueRecord) => Partial<VenueRecord>) =>
       queue.execute(async () => {
         await write({ ...now, ...edit(now) })

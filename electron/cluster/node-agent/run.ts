@@ -26,12 +26,12 @@ import { nameIn, topologyIn } from './rules/view'
 import { isServing, leaderIn, type NodeObservation, type Sight } from './rules/word'
 import { stayAwake } from './stay-awake'
 
-/** How long a node agent that has just started does not yet call the others silent. */
+/** The grace period after startup before a node agent reports other computers as unreachable. */
 const looksAroundMs = 2_500
 
 export type RunningNodeAgent = Awaited<ReturnType<typeof runNodeAgent>>
 
-/** Puts a node agent together, and starts its work. */
+/** Assembles and starts a node agent. */
 export async function runNodeAgent(
   options: AgentFolders & { version: string; log: Log; onNews(news: AgentUpdate): void },
 ) {
@@ -108,7 +108,8 @@ export async function runNodeAgent(
     return {
       version,
       house: isEarly ? { ...topology, stop: { is: 'starting' }, heir: undefined } : topology,
-      // A barred till gets only its own stopped node, because another till on its machine may offer the others.
+      // A barred till gets only its own stopped node, because another till on the same machine may be forwarding the
+      // other nodes.
       endpoints: (barring() ? [me] : votersIn(roster))
         .sort((a, b) => rankOf(b) - rankOf(a))
         .map(id => urlOf(roster, id, 'client')),
@@ -130,7 +131,7 @@ export async function runNodeAgent(
   }
 
   let spoken: unknown
-  /** Passes a change on to the ports, to the followers and, if it matters to them, to the other computers. */
+  /** Propagates a change to the forwarded ports, the followers and, if it affects them, the other computers. */
   function spread(): void {
     forward()
     options.onNews(news())
@@ -204,7 +205,7 @@ export async function runNodeAgent(
         return code
       },
     },
-    /** @param isClean somebody ended it in order. Its node then starts unasked for a week. */
+    /** @param isClean whether this is a clean shutdown, after which the node may start without a prompt for a week. */
     async end(isClean: boolean): Promise<void> {
       for (const each of backgroundJobs) void each.close()
       await node.whileStopped(async (_, hasRun) => {

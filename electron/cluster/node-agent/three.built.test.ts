@@ -17,7 +17,7 @@ import { until } from '../../tools/testing/computers/until'
 import { makeDisk } from '../../tools/testing/hanging-disk'
 import { soaking } from '../../tools/testing/seed'
 
-// Each test goes on with the venue that the one before has left, because building one takes long.
+// Each test continues with the venue left by the previous one, because setting one up is slow.
 describe.skipIf(!mayMakeNetworks())(
   'three computers (needs network namespaces)',
   { timeout: 400_000, retry: 0 },
@@ -41,7 +41,7 @@ describe.skipIf(!mayMakeNetworks())(
     })
     afterAll(() => site[Symbol.dispose]())
 
-    /** Cuts the power of the whole building after each change of the members, until this many vote. */
+    /** Cuts the power to all computers after each membership change, until there are this many voters. */
     async function withPowerCuts(voters: number): Promise<void> {
       const members = async () => (await office.generation())?.members
       while ((await members())?.list.filter(({ votes }) => votes).length !== voters) {
@@ -52,7 +52,7 @@ describe.skipIf(!mayMakeNetworks())(
       }
     }
 
-    it('get a vote each only after a yes, though the power fails at each step', async () => {
+    it('all become voters only after an admin agrees, even if the power fails at each step', async () => {
       expect(await untilCopy(office)).toMatchObject({
         asksForVotes: true,
         computers: [{ role: 'voter' }, { role: 'copy' }, { role: 'till' }],
@@ -62,7 +62,7 @@ describe.skipIf(!mayMakeNetworks())(
       expect(await untilThree(bar)).toMatchObject({ asksForVotes: false })
     })
 
-    it('restart the node of another computer, as a larger quota needs, and go on selling', async () => {
+    it('restart another computer’s node for a larger quota, and keep selling', async () => {
       const before = await pidsWith(`--data-dir=${bar.dataDir}`)
       await office.restartNodeOf(bar)
       await office.sell()
@@ -72,7 +72,7 @@ describe.skipIf(!mayMakeNetworks())(
       await untilThree(office)
     })
 
-    it('ask once after a power cut, and sell with a computer at which nobody has logged in', async () => {
+    it('prompt once after a power cut, and sell using a computer where no user has logged in', async () => {
       for (const one of all()) one.cutPower()
       for (const one of all()) await one.stayOffFor(1)
       await foyer.boot()
@@ -95,7 +95,7 @@ describe.skipIf(!mayMakeNetworks())(
       await untilThree(office)
     })
 
-    it('end up as one venue when two people take over at once', async () => {
+    it('converge on one venue after two concurrent failovers', async () => {
       await Promise.all(all().map(one => one.sell()))
       await office.shutDown()
       bar.plug.cut()
@@ -108,7 +108,7 @@ describe.skipIf(!mayMakeNetworks())(
     })
 
     if (soaking)
-      it('restore a backup at any of them, and get their votes and later sales back', async () => {
+      it('restore a backup on any of them, and recover their votes and later sales', async () => {
         const file = join(site.folder, 'backup.db')
         await bar.command('backup', file)
         await foyer.sell()
@@ -119,7 +119,7 @@ describe.skipIf(!mayMakeNetworks())(
       })
 
     if (soaking)
-      it('keep a clone out, shut a stolen computer out, and give its vote to the next', async () => {
+      it('reject a clone, revoke a stolen computer’s access, and give its vote to the next computer', async () => {
         const clone = site.add('clone')
         await bar.shutDown()
         await cp(bar.dataDir, clone.dataDir, { recursive: true })
@@ -147,7 +147,7 @@ describe.skipIf(!mayMakeNetworks())(
         expect(await lackedAt(office, stolen)).toEqual([])
       })
 
-    it('go back to a main computer that sells alone, though the power fails at each step', async () => {
+    it('go back to a single primary, even if the power fails at each step', async () => {
       await office.asAdmin(page => page.computers.setVotes({ votes: 1 }))
       await withPowerCuts(1)
       await untilCopy(office)
@@ -159,7 +159,7 @@ describe.skipIf(!mayMakeNetworks())(
 
 if (soaking)
   it.skipIf(!mayMakeNetworks())(
-    'two computers sell on while the leader’s disk hangs (needs network namespaces)',
+    'two computers keep selling while the leader’s disk hangs (needs network namespaces)',
     { timeout: 400_000 },
     async () => {
       await using disk = makeDisk()

@@ -5,7 +5,7 @@ import { aggregate } from './aggregate'
 
 const since = '0.11.0'
 
-/** The account that signs in with a lower-case address which it has not confirmed. The address may have an owner, too. */
+/** The account that signs in with an unconfirmed lower-case address. The same address may also have a confirmed owner. */
 export const unconfirmed = aggregate('unconfirmed', ['address'], z.looseObject({ username: nameId }), {
   kept: false,
   person: 'by-own-rule',
@@ -16,19 +16,19 @@ export const unconfirmed = aggregate('unconfirmed', ['address'], z.looseObject({
   since,
 })
 
-/** The code that was mailed to the address with this hash, on a lease of a day. */
+/** The code that was emailed to the address with this hash, on a one-day lease. */
 export const mailCode = aggregate(
   'mail-code',
   ['purpose', 'hash'],
   z.looseObject({
-    /** Not hashed, because any till may have to write the letter. */
+    /** Not hashed, because any till may have to compose the email. */
     mailedCode: z.string(),
-    /** That of the account which asked. The code serves no other, and ends with that password. */
+    /** The password mark of the requesting account. The code only works for that account, and only until its password changes. */
     passwordMark: z.string().optional(),
     until: instant,
-    /** 0 once it is used. */
+    /** 0 once the code has been used. */
     triesLeft: z.number().int().min(0),
-    /** When codes were sent in the day before the last one. */
+    /** The times at which codes were sent during the day leading up to the latest code. */
     sentAt: z.array(instant),
   }),
   {

@@ -7,21 +7,21 @@ import type { AnyTraits, AggregateTraits } from './traits'
 
 export type DecodeProblem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
 
-/** A value as it was found. `readOnly`: a newer build wrote it, so this one must not write it back. */
+/** The result of decoding a stored value. `readOnly` means that a newer build wrote it, so this build must not write it back. */
 export type Decoded<T> =
   | { ok: true; value: T; readOnly: boolean }
   | { ok: false; problem: DecodeProblem; detail: string }
 
-/** One kind of key: how it is named, what its value looks like. */
+/** One kind of key, with its naming scheme and the schema of its value. */
 export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly string[] = readonly string[]> {
   /** The part of the key before the first colon. */
   readonly name: string
   readonly traits: AnyTraits
   readonly partNames: readonly string[]
-  /** `name:` and the leading parts given, each closed by a colon: everything under them. */
+  /** The prefix of all keys with these leading parts: `name:` plus each part followed by a colon. */
   prefix(...leading: string[]): string
   key(...parts: P): string
-  /** The parts of `key`, decoded; undefined when it is not one of this kind. */
+  /** The decoded parts of `key`, or undefined if the key is not of this kind. */
   parts(key: string): string[] | undefined
   /**
    * The text to store. Uses the oldest version that can hold the value, so that older tills can still change it, but
@@ -30,37 +30,38 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
   encode(value: z.input<S>): string
   decode(text: string): Decoded<z.output<S>>
   /**
-   * Whether `text` begins and ends like a value written by this build. This is enough for values that are not shown:
-   * orders are long, and parsing every order at every till would cost more than all other work on them.
+   * Whether `text` begins and ends like a value written by this build. This check is enough for values that are not
+   * displayed. Orders are long, and parsing every order on every till would cost more than all other processing of them.
    */
   isWhole(text: string): boolean
-  /** @throws Refusal `UNREADABLE` when the value does not fit. */
+  /** @throws Refusal `UNREADABLE` if the value does not match the schema. */
   read(kv: KeyValue): z.output<S>
-  /** As `read`, for a value about to be written back. @throws Refusal `UPDATE_NEEDED` when a newer build wrote it. */
+  /** Like `read`, for a value that will be written back. @throws Refusal `UPDATE_NEEDED` if a newer build wrote it. */
   edit(kv: KeyValue): z.output<S>
 }
 
 type Json = Record<string, unknown>
 
 export interface Format<Value> {
-  /** The release that brought the kind, from 0.9.0 on. Its values say so, and older tills then leave them alone. */
+  /**
+   * The release that introduced this kind, if 0.9.0 or later. It is stored in each value, so that older tills leave the
+   * value alone.
+   */
   since?: string
   /**
-   * The highest `v` that this release knows (default 1): the level that introduced the kind's current shape. A value
-   * with a higher `v` is read if its shape fits, and never overwritten.
+   * The highest `v` that this release supports (default 1), which is the format version that introduced the kind's
+   * current shape. A value with a higher `v` is read if it matches the schema, but never overwritten.
    */
   version?: number
-  /**
-   * Makes a value of the next version out of one of version `from`. Reading calls it once for each version in between.
-   */
+  /** Upgrades a value from version `from` to the next version. A read calls it once for each intermediate version. */
   upgrade?(stored: Json, from: number): Json
-  /** The way back, to version `to`. Undefined where that version cannot hold the value. */
+  /** Downgrades a value to version `to`. Returns undefined if that version cannot represent the value. */
   downgrade?(stored: Json, to: number): Json | undefined
   /** Returns a more compact form of the value for storing. The schema reads both forms. */
   shorten?(value: Value): unknown
 }
 
-/** Defines a kind of key; `parts` names what follows the name, in order. */
+/** Defines a kind of key. `parts` lists the key parts that follow the name, in order. */
 export function aggregate<S extends z.ZodType, const N extends readonly string[]>(
   name: string,
   parts: N,
@@ -72,7 +73,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   // Validation is the largest part of a sale's cost at a till. Compile on first use, so that startup stays fast.
   let compiled: S | undefined
   const shape = () => (compiled ??= z.compile(schema))
-  // Cache the last result: the claims of one order have the same text, and arrive together.
+  // Cache the last result, because the claims of one order have the same text and arrive together.
   let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
   const decode = (text: string): Decoded<z.output<S>> => {
     if (last?.text !== text) last = { text, decoded: decodeText(text, shape(), format) }
@@ -110,7 +111,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   }
 }
 
-/** The `v` that a stored text begins with; NaN where it begins otherwise. */
+/** The `v` at the start of a stored text, or NaN if the text does not start with one. */
 export const versionOf = (text: string): number => Number(/^\{"v":(\d+),/.exec(text)?.[1])
 
 function encodeJson(newest: Json, { version = 1, downgrade, since }: Format<never>): string {

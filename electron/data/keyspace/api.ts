@@ -5,21 +5,24 @@ import { aggregate } from './aggregate'
 
 const since = '0.10.0'
 
-/** How a call ended: its answer, or its refusal. Neither has a person's name or address. */
+/** The outcome of a call: its response or its refusal. Neither contains a person's name or address. */
 const outcome = z.looseObject({
   answer: z.unknown().optional(),
   refusal: z.looseObject({ code: z.string(), status: z.number().int(), data: z.unknown() }).optional(),
 })
 
-/** A writing call of the API, on a lease of a day. The last part is the hash of its `Idempotency-Key`. */
+/** A mutating API call, on a one-day lease. The last key part is the hash of its `Idempotency-Key`. */
 export const apiCall = aggregate(
   'api-call',
   ['keyId', 'hash'],
   z.looseObject({
     callId: id,
-    /** Tells a repetition from another call under the same id. It needs the key's secret, so it gives no body away. */
+    /**
+     * Distinguishes a retry from a different call with the same id. Computing it requires the API key's secret, so it
+     * reveals nothing about the body.
+     */
     fingerprint: z.string(),
-    /** The till that carries the call out, and since when. */
+    /** The till that is handling the call, and when it started. */
     terminalId: id,
     at: instant,
     outcome: outcome.optional(),
@@ -37,7 +40,7 @@ export const apiCall = aggregate(
 )
 export type StoredCall = ReturnType<typeof apiCall.read>
 
-/** A customer who is signed in through a program, on a lease of a day. It is of no use without that program's key. */
+/** The session of a customer signed in through an API client, on a one-day lease. It is useless without that client's API key. */
 export const apiSession = aggregate(
   'api-session',
   ['keyId', 'session'],
@@ -54,5 +57,5 @@ export const apiSession = aggregate(
   },
 )
 
-/** How long the API's calls and sessions are remembered, at least. */
+/** The minimum time for which API calls and sessions are kept. */
 export const rememberedForMs = 86_400_000

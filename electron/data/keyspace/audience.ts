@@ -5,18 +5,18 @@ import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 /**
- * An order that the kiosk has begun to take money for or to print. It is written before the card terminal is asked, and
- * removed when the tickets are out, so no crash forgets the guest.
+ * An order for which the kiosk has started taking payment or printing. It is written before the card terminal is called
+ * and removed once the tickets are printed, so the customer's order survives a crash.
  */
 export const pickup = aggregate(
   'pickup',
   ['orderId'],
   z.looseObject({
     orderId: id,
-    /** The unattended terminal that serves the guest. */
+    /** The unattended terminal that is serving the customer. */
     terminalId: id,
     at: instant,
-    /** Set when the window has given up: the order stands open at the counter. */
+    /** Set if the kiosk has given up, leaving the order to be completed at the counter. */
     why: leftWhy.optional(),
   }),
   {

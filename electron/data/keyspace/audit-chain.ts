@@ -5,14 +5,14 @@ import type { AuditRecord } from './terminals'
 /** The previous hash of a terminal's first record. */
 export const chainStart = ''
 
-/** Audit numbers sort as text. */
+/** Zero-pads an audit number so that it sorts correctly as text. */
 export function auditPart(n: number): string {
   return String(n).padStart(10, '0')
 }
 
 /**
- * The last numbers that a terminal had issued when a record was written. They never decrease, so a few reads find the
- * record that issued a number: see `electron/services/orders/trail.ts`.
+ * The last numbers that a terminal had issued when a record was written. They never decrease, so the record that issued a
+ * number can be found in a few reads. See `electron/services/orders/trail.ts`.
  */
 export function numbersOf({ lastOrder, lastReceipt, lastInvoice }: Sequences): AuditRecord['numbers'] {
   return {
@@ -23,8 +23,8 @@ export function numbersOf({ lastOrder, lastReceipt, lastInvoice }: Sequences): A
 }
 
 /**
- * The hash that closes a record: SHA-256, in hex, of the hash before it and the record's own fields as JSON with
- * sorted names. Change, drop or reorder a record and every later hash stops fitting.
+ * A record's hash: the hex SHA-256 of the previous hash and the record's own fields, as JSON with sorted keys. Changing,
+ * dropping or reordering a record invalidates every later hash.
  */
 export function chainHash(record: object): string {
   const { v: _version, hash: _hash, ...fields } = record as Record<string, unknown>

@@ -3,14 +3,17 @@ import { id, nameId } from '#shared/base/ids'
 import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
-/** Somebody has reached a guest of a called-off performance. `partyId` is the order's id, or names a turn on the waiting list. */
+/**
+ * Records that a customer of a cancelled or postponed performance has been contacted. `partyId` is the order's id, or
+ * identifies a waiting-list entry.
+ */
 export const rung = aggregate(
   'rung',
   ['eventId', 'partyId'],
   z.looseObject({
     eventId: id,
     partyId: id,
-    /** What the guest has heard: `cancelled`, or the new start. */
+    /** What the customer was told: `cancelled`, or the new start time. */
     news: z.string(),
     at: instant,
     by: nameId,

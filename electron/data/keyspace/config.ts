@@ -23,7 +23,7 @@ import { formatVersions } from './format-versions'
 import { mailing } from './mail'
 import type { AggregateTraits } from './traits'
 
-/** Release 0.10.0 took some senders that `mailAddress` refuses. */
+/** Release 0.10.0 accepted some sender addresses that `mailAddress` rejects. */
 const storedMailServer = mailServer
   .extend({ sender: z.string().overwrite(withPlainDomain), mailPassword: z.string().optional() })
   .loose()
@@ -31,12 +31,12 @@ const storedMailServer = mailServer
 const names = z.array(z.string().min(1).max(120))
 const places = z.array(z.looseObject({ name: z.string(), where: whereabouts }))
 
-/** A kind of key that has one key only. */
+/** A kind that has only one key. */
 export interface SettingAggregate<S extends z.ZodType> extends Omit<Aggregate<S, [string]>, 'key'> {
   key(): string
 }
 
-/** Every till keeps every setting, and none has a customer's data. */
+/** Every till replicates every setting, and no setting contains customer data. */
 function setting<S extends z.ZodType>(
   name: string,
   schema: S,
@@ -63,7 +63,7 @@ export const config = {
     z.looseObject({ types: z.array(z.looseObject({ type: id, name: z.string() })) }),
     { secrets: [], training: 'all', comesBack: 'alone' },
   ),
-  /** In the order of the counter's keys. It has every price type that an event uses which is not over. */
+  /** In the order of the counter's keys. Includes every price type used by an event that has not ended. */
   priceTypes: setting(
     'price-types',
     z.looseObject({ types: z.array(priceKind.extend({ name: z.string() })) }),
@@ -76,7 +76,7 @@ export const config = {
     comesBack: 'alone',
     since: '0.9.0',
   }),
-  /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the level. */
+  /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the format version. */
   level: setting('level', z.looseObject({ level: z.number().int().min(1) }), {
     secrets: [],
     training: 'none',
@@ -87,11 +87,11 @@ export const config = {
     'venue',
     z.looseObject({
       venueId: id,
-      /** What new events are priced in. */
+      /** The currency of new events. */
       currency: currency.optional(),
-      /** A sentence at the foot of every paper. */
+      /** A footer line for every printed document. */
       paperNote: z.string().max(160).optional(),
-      /** The colour of the venue, such as `#1f4fd6`. */
+      /** The venue's accent colour, such as `#1f4fd6`. */
       accent: z.string().optional(),
       languages: venueLanguages.loose().optional(),
     }),
@@ -101,20 +101,20 @@ export const config = {
     'selling',
     z.looseObject({
       holdTtlMs: z.number().int().min(30_000).max(86_400_000),
-      /** How long a basket may be put aside for somebody who comes back. */
+      /** How long a basket may be parked for a customer who is coming back. */
       asideTtlMs: z.number().int().min(60_000).max(86_400_000).optional(),
-      /** How often a basket may be given more time: extended or put aside. */
+      /** How many times a basket may be extended or parked. */
       maxExtensions: z.number().int().min(0).max(100).optional(),
-      /** The tax that is in every price and in the fee. */
+      /** The tax included in every price and in the fee. */
       tax: tax.optional(),
       fee: fee.optional(),
-      /** Cash in euro is rounded to five cents. */
+      /** Whether cash payments in euros are rounded to five cents. */
       roundsEuro: z.boolean().optional(),
       /** Names of price types whose free tickets need no approval, such as a carer's or a small child's. */
       freeToAll: z.array(z.string().max(40)).max(40).optional(),
       /** How long after its sale an order may be voided. */
       voidWithinMs: z.number().int().min(0).max(86_400_000).optional(),
-      /** How long after it was taken a payment may be booked to another method. */
+      /** How long after a payment is taken its method may be corrected. */
       correctWithinMs: z
         .number()
         .int()
@@ -132,7 +132,7 @@ export const config = {
     since: '0.11.0',
     version: formatVersions.changes,
   }),
-  /** Absent in a venue that has updated, until a manager sets it. */
+  /** Absent in a venue that upgraded from an earlier release, until a manager sets it. */
   drawers: setting('drawers', drawerRules.loose(), {
     secrets: [],
     training: 'all',
@@ -164,22 +164,22 @@ export const config = {
     comesBack: 'alone',
     since: '0.10.0',
   }),
-  /** The last day, in UTC, on which a till has looked for names whose time is over. */
+  /** The last day, in UTC, on which a till checked for names past their retention period. */
   swept: setting('swept', z.looseObject({ day: z.string() }), {
     secrets: [],
     training: 'none',
     comesBack: 'newest',
     since: '0.10.0',
   }),
-  /** What a till need not read when it starts. It repeats no fact: without it, a till reads everything. */
+  /** Describes the data that a till can skip at startup. It is only an optimisation: without it, a till reads everything. */
   shelf: setting(
     'shelf',
     z.looseObject({
-      /** The events that were over before this are shelved. */
+      /** Events that ended before this time are shelved. */
       before: instant,
-      /** But not these, because something in them is reserved or waits for a till. */
+      /** Events that are not shelved, because they have a reservation or something pending for a till. */
       except: z.array(id),
-      /** At this revision, no user but those named was of use to a replica. */
+      /** The only users that a replica needed as of this revision. */
       users: z.looseObject({ revision: z.number().int().min(0), usernames: z.array(z.string()) }),
     }),
     { secrets: [], training: 'none', comesBack: 'never', since: '0.11.0' },
@@ -191,14 +191,14 @@ export const config = {
     comesBack: 'alone',
     since: '0.11.0',
   }),
-  /** Every erasure writes it. Reporting copies and backups then get rid of what was deleted. */
+  /** Written on every erasure, which prompts reporting copies and backups to purge the deleted data. */
   erased: setting('erased', z.looseObject({ at: instant }), {
     secrets: [],
     training: 'none',
     comesBack: 'newest',
     since: '0.10.0',
   }),
-  /** What the kiosk allows. Absent until a manager changes it. */
+  /** The kiosk's rules. Absent until a manager changes them. */
   audience: setting('audience', storedAudienceRules.loose(), {
     version: formatVersions.changes,
     downgrade: ({ reserveLaterForMs, ...older }) => (reserveLaterForMs ? undefined : older),
@@ -207,14 +207,14 @@ export const config = {
     comesBack: 'alone',
     since: '0.10.0',
   }),
-  /** The codes that collect orders are made with it. Written once, when the kiosk is first used. */
+  /** The secret used to generate collection codes. Written once, when the kiosk is first used. */
   collectSecret: setting('collect-secret', z.looseObject({ collectSecret: z.string() }), {
     secrets: ['collectSecret'],
     training: 'none',
     comesBack: 'alone',
     since: '0.10.0',
   }),
-  /** The venue's own names for the accounts of its booking lines. */
+  /** The venue's custom names for the accounts in its journal entries. */
   accounts: setting(
     'accounts',
     z.looseObject({
@@ -229,7 +229,7 @@ export const config = {
       since: '0.9.0',
     },
   ),
-  /** The venue's mail server. From level 5 on it has no password: each till keeps its own. */
+  /** The venue's mail server. From format version 5 onwards, the password is stored on each till instead of here. */
   mail: setting('mail', storedMailServer, {
     secrets: ['mailPassword'],
     training: 'none',
@@ -242,14 +242,14 @@ export const config = {
     comesBack: 'newest',
     since: '0.11.0',
   }),
-  /** Where guests reach the kiosk from the internet, without a closing slash. */
+  /** The kiosk's public URL for customers, without a trailing slash. */
   publicAddress: setting('public-address', z.looseObject({ url: z.string() }), {
     secrets: [],
     training: 'none',
     comesBack: 'alone',
     since: '0.11.0',
   }),
-  /** The cluster in which the outbox's messages wait. Another id shows that they come from a backup. */
+  /** The cluster that the outbox's messages were queued in. A different id means that they were restored from a backup. */
   outbox: setting('outbox', z.looseObject({ clusterId: z.string(), uncertain: z.number().optional() }), {
     secrets: [],
     training: 'none',
@@ -257,8 +257,8 @@ export const config = {
     since: '0.10.0',
   }),
   /**
-   * Present only in demo data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords of
-   * `users`. They are written last, so an empty list means that loading is unfinished.
+   * Present only in demo data, which is generated from `seed` and `asOf`. The sign-in screen may show the passwords of
+   * `users`. The users are written last, so an empty list means that loading has not finished.
    */
   demo: setting(
     'demo',
@@ -276,14 +276,17 @@ export const config = {
     }),
     { secrets: [], training: 'none', comesBack: 'alone' },
   ),
-  /** Present only in a training's throw-away cluster. Every paper is marked then, and no cash drawer opens. */
+  /**
+   * Present only in the temporary cluster used for training. All printed documents are then marked, and the cash drawer
+   * never opens.
+   */
   training: setting('training', z.looseObject({ copiedAt: instant }), {
     secrets: [],
     training: 'none',
     comesBack: 'never',
     since: '0.9.0',
   }),
-  /** The keys of the API. A revoked key is removed. */
+  /** The API keys. A revoked key is removed. */
   apiKeys: setting(
     'api-keys',
     z.looseObject({ keys: z.array(apiKey.extend({ secretHash: z.string() }).loose()) }),
@@ -302,9 +305,12 @@ export const config = {
     comesBack: 'newest',
     since: '0.11.0',
   }),
-  /** Written after a restore, since the cluster itself has forgotten what came after the backup. */
+  /** Written after a restore, because the cluster itself has no record of anything after the backup. */
   restored: setting('restored', restoredCluster, { secrets: [], training: 'none', comesBack: 'never' }),
-  /** Present while `populate` runs or is interrupted: how many batches of this run are known to be stored. */
+  /**
+   * Present while `populate` is running or after it was interrupted. Records how many of the run's batches are known to
+   * be stored.
+   */
   populate: setting('populate', z.looseObject({ run: z.string(), batchesDone: z.number().int().min(0) }), {
     secrets: [],
     training: 'none',

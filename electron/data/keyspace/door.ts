@@ -4,7 +4,7 @@ import { aggregate } from './aggregate'
 
 const traits = { person: 'nobody', secrets: [], repeats: [], training: 'none', since: '0.11.0' } as const
 
-/** Every passage of one ticket on one business day. It belongs to the order, because a place may be sold again. */
+/** All of one ticket's entries and exits on one business day. It is keyed by order, because a place may be resold. */
 export const entry = aggregate(
   'entry',
   ['eventId', 'day', 'orderId', 'ticketId'],
@@ -12,14 +12,14 @@ export const entry = aggregate(
   { ...traits, kept: false, comesBack: 'newest' },
 )
 
-/** Whether an event's guests may go out and come in again. Without the key they may not. */
+/** Whether an event allows re-entry. If the key is absent, it does not. */
 export const reentry = aggregate('reentry', ['eventId'], z.looseObject({ isAllowed: z.boolean() }), {
   ...traits,
   kept: true,
   comesBack: 'alone',
 })
 
-/** What the usher asks of everybody with this price. */
+/** The question that the usher asks every ticket holder with this price. */
 export const doorQuestion = aggregate(
   'door-question',
   ['priceType'],

@@ -14,7 +14,10 @@ import { formatVersions } from './format-versions'
 
 const format = { since: '0.9.0' }
 
-/** A tray or the safe. It owns its shift: whatever adds to the shift's report writes this key, or its till's ledger. */
+/**
+ * A tray or the safe. It owns its shift, so every transaction that adds to the shift's report writes this key or its
+ * till's `ledger:` key.
+ */
 export const drawer = aggregate('drawer', ['number'], shifts.drawer, {
   kept: true,
   person: 'nobody',
@@ -38,7 +41,7 @@ export const movement = aggregate('movement', ['day', 'number'], movements.movem
 })
 export const movementKey = ({ day, number }: movements.Movement) => movement.key(day, auditPart(number))
 
-/** A closed shift with its Z report, under the shift's day and number. */
+/** A closed shift with its Z report, keyed by the shift's day and number. */
 export const closing = aggregate('closing', ['day', 'shift'], reports.closing, {
   kept: false,
   person: 'nobody',
@@ -67,7 +70,7 @@ export const settlement = aggregate('settlement', ['number', 'supplement'], sett
 export const settlementKey = ({ number, supplement }: { number: number; supplement: number }) =>
   settlement.key(auditPart(number), auditPart(supplement))
 
-/** An end of day of a till's card terminal. */
+/** An end-of-day record from a till's card terminal. */
 export const cardDay = aggregate('card-day', ['day', 'terminalId', 'at'], cards.cardDay, {
   kept: false,
   person: 'nobody',
@@ -79,7 +82,7 @@ export const cardDay = aggregate('card-day', ['day', 'terminalId', 'at'], cards.
 })
 export const cardDayKey = ({ day, terminalId, at }: cards.CardDay) => cardDay.key(day, terminalId, at)
 
-/** What a cashier did without a supervisor. */
+/** An action that a cashier took without a supervisor. */
 export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, {
   kept: false,
   person: 'nobody',
@@ -92,7 +95,7 @@ export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, {
 export const aloneKey = ({ day, operationId }: Pick<DoneAlone, 'day' | 'operationId'>) =>
   alone.key(day, operationId)
 
-/** The last numbers that the venue has given. There is one such key, `series:drawers`. */
+/** The last numbers that the venue has issued. There is only one such key, `series:drawers`. */
 export const series = aggregate(
   'series',
   ['of'],
@@ -116,7 +119,7 @@ export type DrawerNumberSeries = ReturnType<typeof series.read>
 export const seriesKey = series.key('drawers')
 export const noSeries: DrawerNumberSeries = { ...noNumbers, zHash: '' }
 
-/** The hash of a Z report. It leaves out the words that people wrote, and the approval. */
+/** The hash of a Z report, excluding free text and the approval. */
 export function closingHash(of: Omit<reports.Closing, 'hash'>): string {
   const { since: _since, note: _note, labels: _labels, approved: _approved, ...sealed } = of
   return chainHash(sealed)

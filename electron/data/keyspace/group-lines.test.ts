@@ -37,7 +37,7 @@ const readBack = (text: string) => {
   return decoded.value.lines
 }
 
-it('stores a group in a small part of what its lines would take, and reads every field of them back', () => {
+it('stores a group in a fraction of its plain size, and reads every field back', () => {
   const lines = Array.from({ length: 2_000 }, (_, slot) =>
     line(slot, slot % 3 === 0 ? { priceType: 'child', priceName: 'Child', priceMinor: 31_00 } : {}),
   )
@@ -46,7 +46,7 @@ it('stores a group in a small part of what its lines would take, and reads every
   expect(readBack(text)).toEqual(lines)
 })
 
-it('keeps the fields of a newer build, and says a label once for all that stand', () => {
+it('keeps the fields of a newer build, and stores a shared standing label only once', () => {
   const lines = Array.from({ length: 150 }, (_, slot) => ({
     ...line(slot, { placeLabel: 'Floor' }),
     insured: true,
@@ -56,7 +56,7 @@ it('keeps the fields of a newer build, and says a label once for all that stand'
   expect(readBack(text)).toEqual(lines)
 })
 
-it('leaves a few lines, and lines that have nothing in common, as they are', () => {
+it('does not pack short lists, or lines that have nothing in common', () => {
   for (const lines of [
     [line(1), line(2)],
     Array.from({ length: 120 }, (_, n) => line(n, { priceMinor: n })),

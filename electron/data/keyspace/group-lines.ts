@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type Place, place, ticketLine } from '#shared/orders/order'
 
-/** Lines are packed from this many tickets on. Fewer lines stay plain, which is easier to read. */
+/** The minimum number of tickets at which lines are packed. Shorter lists stay plain, which is easier to read. */
 const packedFrom = 101
 
 type StoredTicketLine = z.infer<typeof ticketLine>
@@ -9,10 +9,10 @@ type StoredTicketLine = z.infer<typeof ticketLine>
 const kind = ticketLine.omit({ slot: true, placeLabel: true })
 type TicketLineKind = z.infer<typeof kind>
 
-/** The number of the kind, the slot, and the label where it differs from the row before. */
+/** The index of the kind, the slot, and the label if it differs from the previous row's. */
 type PackedTicketLine = [kind: number, slot: number, placeLabel?: string]
 
-/** A group has thousands of rows, and this custom check takes a tenth of a schema's time. */
+/** A group has thousands of rows, and this custom check is ten times faster than a schema. */
 const row = z.custom<PackedTicketLine>(
   value =>
     Array.isArray(value) &&
@@ -41,10 +41,10 @@ const packedPlaces = z
     areas.flatMap(({ slots, ...area }) => slots.map(slot => ({ ...area, slot }) as Place)),
   )
 
-/** Places as they are stored, in either form; what is read is always plain. */
+/** Accepts stored places in either form, and always yields the plain form. */
 export const storedPlaces = z.union([z.array(place), packedPlaces])
 
-/** Lines as they are stored, in either form; what is read is always plain. */
+/** Accepts stored lines in either form, and always yields the plain form. */
 export const storedLines = z.union([z.array(ticketLine), packedLines])
 
 /**
@@ -83,7 +83,7 @@ function sameKind(a: StoredTicketLine, b: StoredTicketLine): boolean {
   )
 }
 
-/** Packs a group's places: consecutive places in one area name that area once. */
+/** Packs a group's places, so that consecutive places in one area store that area only once. */
 export function packPlaces(places: readonly Place[]): unknown {
   if (places.length < packedFrom) return places
   const areas: { eventId: string; areaId: string; slots: number[] }[] = []

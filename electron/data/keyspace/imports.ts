@@ -11,13 +11,13 @@ export const importRun = aggregate(
   'import',
   ['importId'],
   z.looseObject({
-    /** Such as `TCD1`. It stands for a till in the import's orders, ledger and audit trail. */
+    /** Such as `TCD1`. It takes the place of a till id in the import's orders, sequences and audit trail. */
     importId: id,
-    /** Recognises the file, whatever its form. Passwords are no part of it. */
+    /** Identifies the file regardless of its format. Passwords are not included. */
     fingerprint: z.string(),
     state: z.enum(['writing', 'done', 'taking-back', 'taken-back', 'other']),
     startedAt: instant,
-    /** What the file does not say. A resumed import keeps to it. */
+    /** Settings that the file does not contain. A resumed import reuses them. */
     terms: z.looseObject({
       venueId: id,
       timeZone: z.string(),
@@ -26,9 +26,9 @@ export const importRun = aggregate(
       priceType: id,
       priceName: z.string(),
     }),
-    /** The revisions of its transactions before the last one. A key that one of them created is the import's. */
+    /** The revisions of all its transactions except the last. A key created at one of them belongs to the import. */
     revisions: z.array(z.number().int()),
-    /** The command that wrote it last. After a lost answer, it shows whether the transaction was applied. */
+    /** The command run that last wrote this key. After a lost response, it shows whether the transaction was applied. */
     runId: id,
   }),
   {
@@ -43,7 +43,10 @@ export const importRun = aggregate(
 )
 export type StoredImport = ReturnType<typeof importRun.read>
 
-/** One import of a list, such as customers. Each of its transactions writes this key. What it brought names it in `brought`. */
+/**
+ * One import of a list, such as customers. Each of its transactions writes this key. Imported records refer to it in
+ * `brought`.
+ */
 export const listImport = aggregate('list-import', ['kind', 'importId'], importRecord, {
   kept: false,
   person: 'nobody',
@@ -65,7 +68,10 @@ export const oldCode = aggregate('old-code', ['code', 'orderId'], z.looseObject(
   since: '0.11.0',
 })
 
-/** An agency has had a quota of a performance. It stays when the quota has gone, so that the final list is still awaited. */
+/**
+ * Records that an agency has had an allocation for a performance. It outlives the allocation, so that the agency's final
+ * list is still expected.
+ */
 export const agencyList = aggregate(
   'agency-list',
   ['eventId', 'agency'],

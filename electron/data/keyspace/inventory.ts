@@ -20,10 +20,10 @@ import { aggregate } from './aggregate'
 import { formatVersions, risesWithVenue } from './format-versions'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
 
-/** Digits of a slot in its key, so that keys sort as numbers do. */
+/** Slot numbers in keys are padded to this many digits, so that the keys sort numerically. */
 const slotDigits = 6
 
-/** The key's form of a slot's number. */
+/** Formats a slot number for use in a key. */
 export function slotPart(slot: number): string {
   return String(slot).padStart(slotDigits, '0')
 }
@@ -34,13 +34,13 @@ const houseBlock = z.looseObject({
   reason: blockWhy.shape.reason,
   by: nameId,
   ...blockWhy.omit({ kind: true, reason: true }).shape,
-  /** The last step that wrote the block. After a lost answer, it shows whether the step was applied. */
+  /** The last step that wrote the block. After a lost response, it shows whether the step was applied. */
   operationId: id.optional(),
 })
 
 /**
- * Who has a slot. A slot without a key is free. Every transaction that creates, changes or deletes a claim also
- * compares and writes the claim's owner.
+ * Records the owner of a slot. A slot without a key is available. Every transaction that creates, changes or deletes a
+ * claim also compares and writes the claim's owner.
  */
 export const claim = aggregate(
   'claim',
@@ -63,11 +63,11 @@ export const claim = aggregate(
       priceType: id,
     }),
     houseBlock.extend({
-      /** The lost sale that the place is kept for. It owns the block until the sale is brought back or settled. */
+      /** The lost sale that the place is blocked for. It owns the block until the sale is recovered or settled. */
       lostSale: z.looseObject({ terminalId: id, lostId: id }).optional(),
       /**
-       * A move keeps this place for a guest, who still has the seat named here. The event owns such a block: a
-       * transaction that writes it also compares and writes the event.
+       * A move to another plan has blocked this place for a customer, who still has the seat named here. The event owns
+       * such a block, so a transaction that writes it also compares and writes the event.
        */
       keptInsteadOf: place.omit({ eventId: true }).optional(),
     }),
@@ -84,7 +84,7 @@ export const claim = aggregate(
 )
 export type Claim = ReturnType<typeof claim.read>
 
-/** The block that a place was taken from. When the place's claim goes, this becomes its claim again. */
+/** The block that a place was taken from. The block is restored when the place's claim is deleted. */
 export const lent = aggregate('lent', ['eventId', 'areaId', 'slot'], houseBlock, {
   kept: true,
   person: 'nobody',
@@ -99,10 +99,10 @@ export type LentBlock = ReturnType<typeof lent.read>
 
 export const lentKey = ({ eventId, areaId, slot }: Place): string => lent.key(eventId, areaId, slotPart(slot))
 
-/** For a block that a move keeps for a guest: the seat that the guest still has. */
+/** If a move has blocked this place for a customer, returns the seat that the customer still has. */
 export const seatLeftFor = (of: Claim | undefined) => (of?.state === 'block' ? of.keptInsteadOf : undefined)
 
-/** A till of 0.10.0 would book a donation as an article, and take a season ticket apart. A group's lines are stored by kind. */
+/** A 0.10.0 till would post a donation as merchandise, and split up a season ticket. A group's lines are stored by kind. */
 function hasDonationOrSeason({
   goods,
   refunds,
@@ -116,7 +116,10 @@ function hasDonationOrSeason({
   )
 }
 
-/** What one terminal is about to sell, on the same lease as its claims. `openUntil` is for other tills to show. */
+/**
+ * The tickets that one terminal is about to sell, on the same lease as their claims. `openUntil` is for display on other
+ * tills.
+ */
 export const basket = aggregate(
   'basket',
   ['terminalId', 'basketId'],
@@ -128,19 +131,19 @@ export const basket = aggregate(
     sellerName: z.string(),
     openedAt: instant,
     openUntil: instant,
-    /** The last step that wrote the basket. After a lost answer, it shows whether the step was applied. */
+    /** The last step that wrote the basket. After a lost response, it shows whether the step was applied. */
     stepId: id,
     currency,
     lines: storedLines,
-    /** How often it was given more time, counted through all its moves. */
+    /** How many times the basket has been extended, across all its moves. */
     extensions: z.number().int().min(0).optional(),
-    /** Put aside for a customer who will come back. No seller works on the basket until it is recalled. */
+    /** Set while the basket is parked for a customer who is coming back. No seller works on it until it is recalled. */
     aside: z.looseObject({ customerName: z.string().max(80) }).optional(),
-    /** The articles and gift cards that were last put aside with it. The page that recalls it takes them over. */
+    /** The merchandise and gift cards that were last parked with the basket. The page that recalls it takes them over. */
     goods: z.array(goodsLine).optional(),
-    /** The same for its vouchers, buyer and language. */
+    /** The vouchers, buyer and language that were last parked with the basket. */
     entered: entered.loose().optional(),
-    /** The basket this one was moved from, how, and by whom. The receiving terminal may not know of the move yet. */
+    /** The basket that this one was moved from, how, and by whom. The receiving terminal may not have seen the move yet. */
     movedFrom: z
       .looseObject({
         terminalId: id,
@@ -165,7 +168,7 @@ export const basket = aggregate(
 )
 export type StoredBasket = ReturnType<typeof basket.read>
 
-/** Marks an order as given up, so that every late copy of its commit fails. */
+/** Marks an order as abandoned, so that any delayed copy of its commit fails. */
 const tombstone = z.looseObject({ orderId: id, status: z.literal('abandoned'), terminalId: id, at: instant })
 
 /** An order packs a group's lines everywhere, including exchanged and cancelled lines. */
@@ -189,7 +192,7 @@ export function shortOrder(value: z.output<typeof storedOrder>): unknown {
   }
 }
 
-/** Older tills would take the goods' price for tickets, and ask for a deposit's money again. */
+/** Older tills would treat the price of goods as ticket money, and charge for a deposit again. */
 const hasGoodsOrDeposits = ({ goods, payments }: Partial<Order>) =>
   goods !== undefined || payments?.some(({ isDeposit }) => isDeposit)
 
@@ -214,7 +217,7 @@ export const order = aggregate(
 )
 export type StoredOrder = ReturnType<typeof order.read>
 
-/** A terminal's last numbers. Every order, receipt and audit number is issued under a compare on this key. */
+/** A terminal's sequences. Every order, receipt and audit number is issued with a compare-and-swap on this key. */
 export const ledger = aggregate(
   'ledger',
   ['terminalId'],
@@ -224,11 +227,11 @@ export const ledger = aggregate(
     lastInvoice: z.number().int().min(0).optional(),
     lastAudit: z.number().int().min(0),
     auditHash: z.string(),
-    /** The hash of the last audit record that the cluster has forgotten: the terminal has gone on without it. */
+    /** The hash of the last audit record that the cluster has lost. The terminal has continued without that record. */
     forgotten: z.string().optional(),
-    /** Orders that wait for a card payment on this terminal's device; see `openCard`. */
+    /** Orders awaiting a card payment on this terminal's device. See `openCard`. */
     asked: z.array(id).optional(),
-    /** The shift whose tray is in this terminal. Whoever takes the tray out, at whichever terminal, removes it. */
+    /** The shift whose tray is in this terminal. It is cleared when the tray is taken out, from any terminal. */
     shift: shiftMark.optional(),
     /** The turnover of all its postings, by currency. */
     running: z.record(currency, z.number().int()).optional(),
@@ -259,19 +262,19 @@ export const voucher = aggregate(
   },
 )
 
-/** A gift card. Its balance is always `issuedMinor`, less what orders paid with it, plus what they gave back to it. */
+/** A gift card. Its balance is always `issuedMinor`, minus payments made with it, plus refunds to it. */
 export const gift = aggregate(
   'gift',
   ['code'],
   z.looseObject({
     balanceMinor: amountMinor,
-    /** 0 until the card is paid for. Cancelling takes back what was not spent. */
+    /** 0 until the card is paid for. Cancelling the card deducts the unspent balance. */
     issuedMinor: amountMinor,
     currency,
-    /** The order that sold it, or whose refund it was made for; absent if a manager issued it. */
+    /** The order that sold the card or was refunded to it. Absent if a manager issued it. */
     orderId: id.optional(),
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
-    /** A card from another system may end. */
+    /** A card imported from another system may expire. */
     until: instant.optional(),
     brought: brought.optional(),
   }),

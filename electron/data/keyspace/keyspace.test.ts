@@ -29,7 +29,7 @@ const plain = {
 } as const
 
 describe('keys', () => {
-  it('come apart into the parts they were made of, whatever a name contains', () => {
+  it('split back into their parts, whatever characters a name contains', () => {
     fc.assert(
       fc.property(
         fc.string({ minLength: 1, unit: 'grapheme' }),
@@ -48,7 +48,7 @@ describe('keys', () => {
     expect([9, 10, 100].map(slotPart).sort()).toEqual(['000009', '000010', '000100'])
   })
 
-  it('are known by their kind, and nothing else is', () => {
+  it('are recognised by kind, and other keys are not', () => {
     expect(kindOf('event:e1')).toBe(keyspace.event)
     expect(kindOf('config:selling')?.key()).toBe('config:selling')
     expect(kindOf('config:unheard-of')).toBeUndefined()
@@ -58,13 +58,13 @@ describe('keys', () => {
 })
 
 describe('values', () => {
-  it('carry their version and come back as they were, unknown fields kept', () => {
+  it('carry their version and round-trip unchanged, including unknown fields', () => {
     const text = keyspace.event.encode({ ...event, colour: 'red' })
     expect(JSON.parse(text)).toMatchObject({ v: 1, colour: 'red' })
     expect(keyspace.event.decode(text)).toMatchObject({ ok: true, readOnly: false, value: { colour: 'red' } })
   })
 
-  it('that do not fit are never written', () => {
+  it('that fail validation are never written', () => {
     expect(() => keyspace.event.encode({ ...event, currency: 'euro' })).toThrow()
   })
 
@@ -73,11 +73,11 @@ describe('values', () => {
     ['another shape', '{"v":1,"name":7}', 'wrong-shape'],
     ['no version', '{"name":"x"}', 'wrong-shape'],
     ['a newer version of another shape', '{"v":2,"titel":"x"}', 'newer-version'],
-  ])('name what is wrong with %s', (_, text, problem) => {
+  ])('report what is wrong with %s', (_, text, problem) => {
     expect(problemWith('event:e1', text)).toMatchObject({ problem })
   })
 
-  it('of an older version of their kind are upgraded step by step, and written in the present one', () => {
+  it('of an older version are upgraded step by step, and written in the current version', () => {
     const kind = aggregate('note', ['id'], z.looseObject({ steps: z.string() }), {
       ...plain,
       version: 3,
@@ -89,7 +89,7 @@ describe('values', () => {
     expect(kind.decode('{"v":4,"steps":""}')).toMatchObject({ readOnly: true })
   })
 
-  it('are written in the oldest version that holds them, and never fall below their own', () => {
+  it('are written in the oldest version that can hold them, but never below their own', () => {
     const kind = aggregate('note', ['id'], z.looseObject({ tags: z.array(z.string()) }), {
       ...plain,
       version: 2,
@@ -105,7 +105,7 @@ describe('values', () => {
     }
   })
 
-  it('with an unknown word have "other" there, where their list has that, and are not edited', () => {
+  it('with an unknown enum member read it as "other" if the enum allows, and are read-only', () => {
     const block = { v: 1, state: 'block', kind: 'sponsor', reason: '', by: 'ines' }
     expect(keyspace.claim.decode(JSON.stringify(block))).toMatchObject({
       value: { kind: 'other' },

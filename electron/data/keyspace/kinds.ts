@@ -22,7 +22,7 @@ import { audit, lost, presence, proof, shown, step, task, terminal } from './ter
 import { area, event, hall, plan, planText, section, ticketType, venue } from './venue'
 import { bypass, wish } from './waiting'
 
-/** Every kind of key there is. Nothing else is written under the namespace. */
+/** All kinds of key. Nothing else is written under the namespace. */
 export const keyspace = {
   user,
   email,
@@ -103,7 +103,7 @@ export function prefixEnd(prefix: string): string {
   return `${prefix.slice(0, -1)};`
 }
 
-/** Where this application's keys live when nothing else is said. */
+/** The default prefix for this application's keys. */
 export const defaultNamespace = 'ticketcd/'
 
 const byName = new Map<string, Aggregate>()
@@ -112,10 +112,10 @@ for (const kind of Object.values(keyspace))
 const settingByKey = new Map<string, Aggregate>()
 for (const kind of Object.values(config)) settingByKey.set(kind.key(), kind as unknown as Aggregate)
 
-/** Every kind, each setting being one. Lists of kinds are made from this one, by their `traits`. */
+/** Every kind, with each setting as its own kind. Other lists of kinds are derived from this one by `traits`. */
 export const allKinds: readonly Aggregate[] = [...byName.values(), ...settingByKey.values()]
 
-/** What all keys of a kind begin with. For a setting that is its one key. */
+/** The common prefix of all keys of a kind. For a setting, this is its only key. */
 export const rangeOf = (kind: Aggregate): string => (kind.name === 'config' ? kind.key() : kind.prefix())
 
 /** The kind of `key`; undefined if this application writes no such key. */
@@ -123,7 +123,7 @@ export function kindOf(key: string): Aggregate | undefined {
   return kindAndParts(key)?.kind
 }
 
-/** The same, with the parts of the key. */
+/** Like `kindOf`, but also returns the parts of the key. */
 export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } | undefined {
   const name = key.slice(0, key.indexOf(':'))
   const kind = name === 'config' ? settingByKey.get(key) : byName.get(name)
@@ -132,12 +132,12 @@ export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } 
 }
 
 /**
- * Whether the value of a key of no known kind says which release brought its kind. That can only be a later release, so
- * the key is no mistake.
+ * Whether a value of an unknown kind names the release that introduced the kind. That can only be a later release, so the
+ * key is legitimate.
  */
 export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
 
-/** What is wrong with a stored value, or undefined when its kind can read it. */
+/** The problem with a stored value, or undefined if its kind can read it. */
 export function problemWith(key: string, text: string): { problem: DecodeProblem; detail: string } | undefined {
   const kind = kindOf(key)
   if (!kind) return { problem: 'unknown-key', detail: 'no kind of key has this name' }

@@ -3,10 +3,10 @@ import { id } from '#shared/base/ids'
 import { logFilter, logLine } from '#shared/logs/log-lines'
 import { aggregate } from './aggregate'
 
-/** The first release whose tills answer. */
+/** The first release whose tills answer log queries. */
 export const logsSince = '0.10.0'
 
-/** A question to the running tills: which lines of your log match this filter? On a lease. */
+/** Asks the running tills for the log lines that match a filter. The key is on a lease. */
 export const logQuestion = aggregate(
   'log-question',
   ['questionId'],

@@ -4,34 +4,37 @@ import { instant } from '#shared/events/event'
 import { mailProblem, mailProgress } from '#shared/mail/mail'
 import { aggregate } from './aggregate'
 
-/** An email: for whom, of which kind, and what has become of it. Its words are written when it is sent. */
+/** An email's recipient, kind and delivery status. Its text is generated when it is sent. */
 export const mail = aggregate(
   'mail',
   ['about', 'mailId'],
   mailProgress.extend({
-    /** The id of its order, or else the username of its reader. */
+    /** The id of its order, or else the recipient's username. */
     about: nameId,
     mailId: z.string().min(1).max(400),
     kind: z.string(),
-    /** What its kind needs for writing it. */
+    /** The data needed to compose this kind of email. */
     data: z.unknown(),
     username: nameId.optional(),
-    /** An address that was typed. It goes when the message is forgotten. */
+    /** A manually entered address. It is removed when the message is no longer retained. */
     address: z.string().max(254).optional(),
-    /** The seller of its orders. If that shop has signed the user up, their unconfirmed address gets it. */
+    /** The shop that sold its orders. If that shop signed the user up, the email is sent to their unconfirmed address. */
     shop: z.string().optional(),
-    /** A shop has typed `address` because its guest's was wrong. The buyer's own gets no more news of the order. */
+    /**
+     * A shop entered `address` because its customer's address was wrong. The buyer's own address gets no more emails
+     * about the order.
+     */
     isCorrection: z.boolean().optional(),
-    /** The reader is not greeted by name. */
+    /** The recipient is not greeted by name. */
     isNameless: z.boolean().optional(),
     language: z.string().max(20).optional(),
-    /** The till that has the first turn to send it, and then the one that tried last. */
+    /** Initially the till that gets the first chance to send it, and later the till that made the last attempt. */
     terminalId: id.optional(),
-    /** The earliest goes first. A message without it goes before all others. */
+    /** Messages are sent earliest first. Those without this field are sent before all others. */
     neededBy: instant.optional(),
-    /** It is dropped if it has not gone out by then. */
+    /** The message is dropped if it has not been sent by this time. */
     notAfter: instant.optional(),
-    /** When a till next has to do something with it; absent once it is forgotten. */
+    /** When a till next needs to process the message. Absent once it is no longer retained. */
     dueAt: instant.optional(),
   }),
   {
@@ -46,7 +49,7 @@ export const mail = aggregate(
 )
 export type StoredMail = ReturnType<typeof mail.read>
 
-/** An index of the messages that are not forgotten yet, in the order in which they are due. */
+/** An index of the messages that are still retained, in order of due time. */
 export const outbox = aggregate('outbox', ['shelf', 'dueAt', 'about', 'mailId'], z.looseObject({}), {
   kept: false,
   person: 'by-own-rule',
@@ -57,7 +60,7 @@ export const outbox = aggregate('outbox', ['shelf', 'dueAt', 'about', 'mailId'],
   since: '0.10.0',
 })
 
-/** `trouble` has the messages that a person should look at. */
+/** `trouble` holds the messages that need manual attention. */
 export type MailFolder = 'waiting' | 'sending' | 'trouble' | 'done'
 
 function shelfOf({ state, isSettled }: StoredMail): MailFolder {
@@ -68,21 +71,21 @@ function shelfOf({ state, isSettled }: StoredMail): MailFolder {
 export const mailKey = ({ about, mailId }: Pick<StoredMail, 'about' | 'mailId'>): string =>
   mail.key(about, mailId)
 
-/** The one key that a message has in the index. */
+/** A message's single key in the index. */
 export const outboxKey = (message: StoredMail): string | undefined =>
   message.dueAt && outbox.key(shelfOf(message), message.dueAt, message.about, message.mailId)
 
-/** `tries` counts the failures in a row, and `at` is the last one. */
+/** `tries` counts consecutive failures, and `at` is the time of the last one. */
 const stop = mailProblem.extend({ at: instant, tryAt: instant, tries: z.number().int() })
 
-/** What the tills tell each other about the mail server. */
+/** The mail server state that the tills share. */
 export const mailing = z.looseObject({
   /** The tills that have the server's password. */
   passwordAt: z.array(id),
-  /** Under `house` what stops every till, and under a till's id what stops only that one. */
+  /** Problems that stop sending: under `house` if they affect every till, or under a till's id if they affect only that till. */
   stops: z.record(z.string(), stop),
-  /** The last message in the sender's mailbox that a till has acted on. */
+  /** The last message in the sender's mailbox that a till has processed. */
   read: z.looseObject({ mailbox: z.string(), uid: z.number() }).optional(),
-  /** When the password left `config:mail`. Absent once it has left the cluster's history too. */
+  /** When the password was removed from `config:mail`. Absent once it is gone from the cluster's history too. */
   passwordLeftAt: instant.optional(),
 })

@@ -13,7 +13,7 @@ const book = z.looseObject({
   rows: z.array(z.array(value)),
 })
 
-/** A text that cannot be unpacked stays as it is, and so fails the schema. */
+/** Text that cannot be unpacked is returned unchanged, and so fails validation. */
 function unpacked(stored: unknown): unknown {
   try {
     return typeof stored === 'string'
@@ -24,7 +24,10 @@ function unpacked(stored: unknown): unknown {
   }
 }
 
-/** A month that went to the accountant, with its lines. They are packed, so that a large venue's fit into one request. */
+/**
+ * A month that was closed for the accountant, with its lines. The lines are packed so that they fit in one request even
+ * for a large venue.
+ */
 export const closedMonth = aggregate(
   'month',
   ['month'],

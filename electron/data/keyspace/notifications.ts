@@ -4,29 +4,35 @@ import { instant } from '#shared/events/event'
 import { circular as circularShape } from '#shared/notifications/circular'
 import { aggregate } from './aggregate'
 
-/** A user's subscription to an event. While it is `active`, they wait to hear that at most `limit` places are left. */
+/**
+ * A user's subscription to an event. While it is `active`, the user is waiting to be notified that at most `limit` places
+ * are left.
+ */
 export const notification = aggregate(
   'notification',
   ['username', 'eventId'],
   z.looseObject({
     limit: z.number().int().min(0),
     active: z.boolean(),
-    /** The user has named no limit. `limit` is 0 then, and `active` false. */
+    /** The user has not set a limit. In that case `limit` is 0 and `active` is false. */
     hasNoLimit: z.boolean().optional(),
-    /** Reaching the limit is news. Without this, the limit may have been reached long before any till looked. */
+    /**
+     * Reaching the limit should trigger a notification. If this is unset, the limit may have been reached long before any
+     * till checked.
+     */
     isArmed: z.boolean().optional(),
-    /** The user knows the event as sold out, so places that come back are news. */
+    /** The user last saw the event as sold out, so they are notified when places become available. */
     waitsForPlaces: z.boolean().optional(),
   }),
   { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
 export type StoredSubscription = ReturnType<typeof notification.read>
 
-/** The `eventId` of a notification or a purchase that is about no event. */
+/** The `eventId` of a notification or purchase that does not relate to an event. */
 export const noEvent = '-'
 export const textAtMost = 500
 
-/** A notification that was delivered. Its id follows from its cause, and it is created only if absent. */
+/** A delivered notification. Its id is derived from its cause, and it is created only if absent. */
 export const inbox = aggregate(
   'inbox',
   ['username', 'id'],
@@ -35,15 +41,15 @@ export const inbox = aggregate(
     at: instant,
     text: z.string().max(textAtMost),
     read: z.boolean().default(false),
-    /** Its `News`, from which any language makes the text. A later release may have other kinds. */
+    /** The `News` from which the text is generated in any language. A later release may add other kinds. */
     news: z.unknown().optional(),
   }),
   { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
 
 /**
- * Says that everybody has heard of a cause about an event, so that no till goes through its guests again. It also marks a
- * reply that has stopped emails, so that no till obeys it twice.
+ * Records that all of an event's customers have been notified of a cause, so that no till goes through them again. It
+ * also marks a reply that opted out of emails, so that no till processes it twice.
  */
 export const told = aggregate(
   'told',
@@ -51,7 +57,7 @@ export const told = aggregate(
   z.looseObject({
     at: instant,
     people: z.number().int().min(0),
-    /** Release 0.10.0 tells only those who have a customer record, and does not set this. */
+    /** Release 0.10.0 only notifies people with a customer record, and does not set this. */
     withTyped: z.boolean().optional(),
   }),
   {
@@ -65,7 +71,7 @@ export const told = aggregate(
   },
 )
 
-/** A manager's letter to the guests of a performance. */
+/** A manager's email to the customers of a performance. */
 export const circular = aggregate('circular', ['eventId', 'circularId'], circularShape, {
   kept: true,
   person: 'nobody',

@@ -14,7 +14,7 @@ export function claimKey({ eventId, areaId, slot }: Place): string {
   return claim.key(eventId, areaId, slotPart(slot))
 }
 
-/** The claims that belong to an order as it stands: key and text of each. */
+/** The key and text of each claim that belongs to an order in its current state. */
 export function claimsOf(order: Order): Map<string, string> {
   const state = stateOf(order).keepsPlacesAs
   if (state === 'none') return new Map()
@@ -23,7 +23,7 @@ export function claimsOf(order: Order): Map<string, string> {
   return new Map(keptLines(order).map(line => [claimKey(line), text(line)]))
 }
 
-/** The index of an order under its buyer, one entry for each event in it; none for an order without a buyer. */
+/** The entries that index an order under its buyer, one for each event. An order without a buyer has none. */
 export function purchasesOf(order: Order): Map<string, string> {
   const { buyer, orderId, number, status, startedAt, totalMinor, currency } = order
   if (buyer === undefined) return new Map()
@@ -56,11 +56,11 @@ export function purchasesOf(order: Order): Map<string, string> {
   return purchases
 }
 
-/** The keys of the imported orders that a text finds begin with this. */
+/** The key prefix for looking up imported orders by this text. */
 export const oldCodePrefix = (text: string): string =>
   oldCode.prefix(hash('sha256', text.toLowerCase(), 'base64url').slice(0, 22))
 
-/** The keys that find an imported order. */
+/** The lookup keys of an imported order. */
 export function oldCodeKeys({ orderId, number, elsewhere }: Order): Set<string> {
   const texts = elsewhere
     ? [number, elsewhere.number, ...oldPapersOf({ elsewhere }).map(({ code }) => code)]

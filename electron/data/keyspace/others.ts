@@ -5,8 +5,8 @@ type Path = readonly PropertyKey[]
 
 /**
  * Parses a value in which a later release used a new enum member, such as a state or a payment method. Each unknown
- * member becomes `other`, so later releases may extend exactly the enums that include `other`. Mutates `json`.
- * @returns undefined where the value does not fit even so
+ * member becomes `other`, so later releases may only extend enums that include `other`. Mutates `json`.
+ * @returns undefined if the value still fails validation
  */
 export function parseWithOthers<S extends z.ZodType>(
   schema: S,

@@ -11,24 +11,27 @@ const traits = {
   since: '0.11.0',
 } as const
 
-/** Which window sells which places of a performance on paper. Every till makes its pack from this one value. */
+/**
+ * Divides a performance's places among the windows for selling on paper. Every till builds its offline pack from this one
+ * value.
+ */
 export const pack = aggregate(
   'pack',
   ['eventId'],
   z.looseObject({
     edition: z.number().int().min(1),
     windows: z.array(id),
-    /** The windows of all editions. The blanks of the first begin at 101, those of the second at 201. */
+    /** The windows of all editions. The first window's manual tickets start at 101, and the second's at 201. */
     series: z.array(id),
     blanks: z.number().int().min(1),
-    /** By seated area, a digit in base 36 for each slot, taken or free: the position of its window. */
+    /** For each seated area, one base-36 digit per slot, whether taken or not, giving the index of its window. */
     seats: z.record(z.string(), z.string()),
   }),
   { ...traits, comesBack: 'newest' },
 )
 export type Division = ReturnType<typeof pack.read>
 
-/** A blank ticket that was typed in, with the place that was written on it. Its order's transaction writes it. */
+/** A manual ticket that has been entered, with the place that was written on it. It is written in its order's transaction. */
 export const blank = aggregate(
   'blank',
   ['eventId', 'number'],
@@ -36,7 +39,7 @@ export const blank = aggregate(
     orderId: id,
     areaName: z.string(),
     placeLabel: z.string(),
-    /** The id of the order that had the seat. */
+    /** The id of the order that already had the seat. */
     takenBy: id.optional(),
   }),
   { ...traits, comesBack: 'with-trail' },

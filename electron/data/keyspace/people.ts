@@ -8,7 +8,7 @@ import { orderState } from '#shared/orders/order-states'
 import { role } from '#shared/users/roles'
 import { aggregate } from './aggregate'
 
-/** A member of the staff, or a customer. The hashes (argon2id, PHC strings) never leave the main process. */
+/** A member of staff or a customer. The hashes (argon2id, PHC strings) never leave the main process. */
 export const user = aggregate(
   'user',
   ['username'],
@@ -16,15 +16,18 @@ export const user = aggregate(
     ...profile.shape,
     role,
     state: z.enum(['active', 'disabled']),
-    /** A customer made at a counter has none, and cannot sign in. */
+    /** A customer created at the counter has no password, and cannot sign in. */
     passwordHash: z.string().startsWith('$argon2id$').optional(),
     pinHash: z.string().startsWith('$argon2id$').optional(),
     /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
     brought: brought.optional(),
-    /** A promoter does not want their sales by email. */
+    /** A promoter has opted out of sales emails. */
     stopsSalesMail: z.boolean().optional(),
-    /** What a double gave to the record `to`: fields, and consents with the answers that they replaced. */
+    /**
+     * The data that this duplicate contributed when merged into the record `to`: its fields, and its consents with the
+     * answers that they replaced.
+     */
     gave: z
       .looseObject({
         to: nameId.optional(),
@@ -44,7 +47,7 @@ export const user = aggregate(
 )
 export type User = ReturnType<typeof user.read>
 
-/** The presenter whose events a user may see as their promoter. A record that was merged into another has no rights. */
+/** The promoter whose events a user may see. A record that was merged into another has no access. */
 export const presenterIn = ({ role, state, mergedInto, presenter }: User): string | undefined =>
   role === 'customer' && state === 'active' && mergedInto === undefined ? presenter : undefined
 
@@ -52,7 +55,10 @@ export const presenterIn = ({ role, state, mergedInto, presenter }: User): strin
 export const passwordMark = (passwordHash = ''): string =>
   createHash('sha256').update(passwordHash).digest('base64url')
 
-/** The owner of a lower-case email address. Created only if absent, so two tills never give it to two people. */
+/**
+ * The owner of a lower-case email address. It is created only if absent, so two tills can never assign the address to
+ * different people.
+ */
 export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }), {
   kept: false,
   person: 'by-own-rule',
@@ -87,7 +93,10 @@ export const purchase = aggregate(
   },
 )
 
-/** An invoice of somebody who was erased. Its address goes when bookkeeping no longer needs it, and then this key. */
+/**
+ * An invoice of an erased customer. When the accounts no longer require its address, the address is deleted, followed by
+ * this key.
+ */
 export const keptInvoice = aggregate('kept-invoice', ['issuedAt', 'orderId'], z.looseObject({}), {
   kept: false,
   person: 'by-own-rule',

@@ -5,20 +5,23 @@ import { aggregate } from './aggregate'
 
 const deed = z.looseObject({ at: instant, by: nameId })
 
-/** What the box office has done about an order that waits to be collected. Absent until it does something. */
+/** The box office's progress on an order awaiting collection. Absent until the first action is taken. */
 export const envelope = aggregate(
   'envelope',
   ['orderId'],
   z.looseObject({
     orderId: id,
     called: deed.optional(),
-    /** The till that is printing it. Other tills pass it over while that one runs. */
+    /** The till that is printing the order. Other tills skip it while that till is running. */
     printingAt: id.optional(),
-    /** A hash of what its tickets said when they were printed. */
+    /** A hash of the tickets' content when they were printed. */
     printed: z.string().optional(),
-    /** When a cashier put printed tickets into it by hand, or took a hand-out back. */
+    /** When a cashier manually put printed tickets into the envelope, or undid a collection. */
     leftAt: instant.optional(),
-    /** `needsPaper`: it had no valid tickets in it then. `asPdf`: they opened as a PDF, which nobody may have printed. */
+    /**
+     * `needsPaper`: the envelope held no valid tickets at collection. `asPdf`: the tickets were opened as a PDF, and may
+     * not have been printed.
+     */
     collected: deed
       .extend({ operationId: id, needsPaper: z.boolean(), asPdf: z.boolean().optional() })
       .optional(),

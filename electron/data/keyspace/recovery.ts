@@ -6,7 +6,7 @@ import { deed } from './terminals'
 
 const common = { secrets: [], repeats: [], training: 'none', since: '0.11.0' } as const
 
-/** The cluster's time since it last went back. Within a restore epoch, a revision names one transaction. */
+/** The period since the cluster was last rolled back. Within a restore epoch, a revision identifies one transaction. */
 export const era = aggregate(
   'era',
   ['of'],
@@ -16,16 +16,16 @@ export const era = aggregate(
     /** The id of the venue's first restore epoch. */
     houseId: id,
     clusterId: z.string(),
-    /** The restore epoch has the revisions after this one. */
+    /** The restore epoch covers the revisions after this one. */
     from: z.number().int(),
-    /** The earlier restore epochs that led to this one, each with the last revision that the cluster has of it. */
+    /** The earlier restore epochs that led to this one, each with its last revision that survives in the cluster. */
     past: z.record(id, z.number().int()),
-    /** The tills whose journals have nothing more to bring. */
+    /** The tills that have submitted everything in their journals. */
     handedIn: z.array(id),
-    /** Present while changes come back. Nobody sells then. */
+    /** Present while changes are being recovered. Sales are paused during that time. */
     round: z
       .looseObject({
-        /** Tills that were running when the cluster went back. */
+        /** The tills that were running when the cluster was rolled back. */
         expected: z.array(id),
         replayer: id.optional(),
       })
@@ -38,7 +38,7 @@ export const era = aggregate(
 export type RestoreEpoch = ReturnType<typeof era.read>
 export const restoreEpochKey = era.key('house')
 
-/** A change that a till has handed in, deflated and in base64. The transaction that deals with it deletes it. */
+/** A change that a till has submitted for recovery, deflated and base64-encoded. The transaction that processes it deletes it. */
 export const handed = aggregate('handed', ['changeId'], z.looseObject({ packedChange: z.string() }), {
   ...common,
   kept: false,
@@ -47,12 +47,15 @@ export const handed = aggregate('handed', ['changeId'], z.looseObject({ packedCh
   comesBack: 'never',
 })
 
-/** Marks a change as dealt with, so that no journal brings it a second time. */
+/** Marks a change as processed, so that it is not recovered twice. */
 export const recovered = aggregate(
   'recovered',
   ['changeId'],
   z.looseObject({
-    /** What its audit record said, for a change that came back without it. Reports and the audit read this instead. */
+    /**
+     * The content of the audit record, for a change that was recovered without its record. Reports and the audit read
+     * this instead.
+     */
     deed: deed.optional(),
   }),
   { ...common, kept: false, person: 'nobody', comesBack: 'alone' },
@@ -66,12 +69,12 @@ export const conflict = aggregate('conflict', ['changeId'], recovery.conflict, {
   comesBack: 'alone',
 })
 
-/** The keys that a replay deletes for an erasure. etcd tells the journals only of those that were there. */
+/** The keys that a replay deletes for an erasure. etcd only reports deletions to the journals for keys that existed. */
 const erased = z.array(z.object({ key: z.string(), was: z.string().optional() })).optional()
 
 /**
- * A transaction without an audit record writes this key, so that other tills know it for the application's. What
- * another program does to the keys is in no journal, and a restore undoes it.
+ * A transaction without an audit record writes this key, so that other tills can recognise it as the application's.
+ * Changes made by other programs are not journalled, and a restore undoes them.
  */
 export const stamp = aggregate('stamp', ['of'], z.looseObject({ erased }), {
   ...common,

@@ -2,7 +2,7 @@ import { brought } from '#shared/imports/brought'
 import { seasonPackage } from '#shared/seasons/package'
 import { aggregate } from './aggregate'
 
-/** Performances that are sold together. Its subscribers are in the orders, whose tickets name it. */
+/** A package of performances that are sold together. Its subscribers are found through the orders whose tickets refer to it. */
 export const packages = aggregate(
   'package',
   ['packageId'],

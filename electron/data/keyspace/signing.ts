@@ -5,14 +5,14 @@ import { aggregate } from './aggregate'
 const format = { since: '0.9.0' }
 const last = z.number().int().min(0)
 
-/** A till's signing device, and how far it has come. Absent for a till that has never had one. */
+/** A till's signing device and its progress. Absent for a till that has never had one. */
 export const signer = aggregate(
   'signer',
   ['terminalId'],
   z.looseObject({
-    /** Absent while it is switched off. */
+    /** Absent while signing is turned off. */
     device: z.string().optional(),
-    /** The till's audit records up to this one need no more signing. */
+    /** The till's audit records up to this one need no further signing. */
     lastRecord: last,
     lastCounter: last,
   }),
@@ -28,7 +28,7 @@ export const signer = aggregate(
 )
 export type StoredSigner = ReturnType<typeof signer.read>
 
-/** The signature of a receipt or a Z report, or the note that it has none. It is written once and never removed. */
+/** The signature of a receipt or a Z report, or a note that it has none. It is written once and never removed. */
 export const signature = aggregate('signature', ['terminalId', 'name'], signing.signature, {
   kept: false,
   person: 'nobody',

@@ -16,7 +16,8 @@ import { risesWithVenue } from './format-versions'
 import { shortOrder, storedOrder } from './inventory'
 
 /**
- * A till that was once enrolled; its id is never given again. `folder` tells a cloned data folder from the real one.
+ * A till that has been enrolled at some point. Its id is never reused. `folder` distinguishes a cloned data folder from
+ * the original.
  */
 export const terminal = aggregate(
   'terminal',
@@ -25,14 +26,17 @@ export const terminal = aggregate(
     terminalId: id,
     name: z.string().max(80),
     enrolledAt: instant,
-    /** The highest venue level that the till knew when it was enrolled. Absent before release 0.9.0. */
+    /** The highest format version that the till supported when it was enrolled. Absent before release 0.9.0. */
     firstLevel: z.number().int().optional(),
     folder: z.string(),
-    /** Tells apart tills whose computers share a name. Absent for a till on the cluster of its own computer. */
+    /** Distinguishes tills whose computers share a name. Absent for a till that uses its own computer's cluster. */
     folderId: id.optional(),
-    /** For an unattended terminal: the till in whose process it runs. It has no presence of its own. */
+    /** For an unattended terminal, the till whose process it runs in. It has no presence key of its own. */
     hostedBy: id.optional(),
-    /** The public keys its tickets were ever signed with: all that a door needs (services/codes/tickets/signature.ts). */
+    /**
+     * Every public key that has been used for its ticket signatures. The door needs nothing else
+     * (services/codes/tickets/signature.ts).
+     */
     ticketKeys: z
       .array(
         z.looseObject({
@@ -50,28 +54,34 @@ export const terminal = aggregate(
     cardTerminal: cardTerminalSettings.optional(),
     /** The roll printer that the till drives itself. */
     printer: storedPrinter.optional(),
-    /** Takes over the tickets from `printer`, and perhaps the receipts. Releases before 0.11.0 ignore it. */
+    /** Prints the tickets, and optionally the receipts, instead of `printer`. Releases before 0.11.0 ignore it. */
     systemPrinter: systemPrinterSettings.optional(),
-    /** Absent: the till writes no summaries. */
+    /** If absent, the till writes no summaries. */
     summaryFolder: summaryFolder.optional(),
-    /** Absent: an embedded cluster is backed up into the data folder. */
+    /** If absent, an embedded cluster is backed up to the data folder. */
     backupFolder: backupFolder.optional(),
-    /** Absent: the venue's server is off at this till. */
+    /** If absent, the venue's server is turned off on this till. */
     server: serverSettings.loose().optional(),
     /**
-     * The cluster that the till last compared its journal with; empty while it must compare again. Absent if nobody
-     * waits for this till: it has never compared, or an admin said that it will not come back.
+     * The cluster that the till last compared its journal with, or empty if it must compare again. Absent if the venue is
+     * not waiting for this till, because it has never compared or an admin has written it off.
      */
     comparedWith: z.string().optional(),
-    /** The restore epoch, or without one the cluster, in which the last numbers were read from paper in place of its journal. */
+    /**
+     * The restore epoch (or the cluster, if there is no epoch) in which the till's last numbers were read from printed
+     * documents instead of its journal.
+     */
     paperReadIn: z.string().optional(),
-    /** It was given up before that. */
+    /** The till was written off before its last numbers were read from printed documents. */
     isPaperDue: z.boolean().optional(),
-    /** It was given up, and no admin has said yet that its papers are entered again. */
+    /** The till was written off, and no admin has confirmed yet that its printed documents have been re-entered. */
     isReentryDue: z.boolean().optional(),
-    /** Noted when the numbers were read: the last shift that the cluster had, and the days that may lack something. */
+    /** Recorded when the numbers were read: the last shift that the cluster had, and the days that may be incomplete. */
     gap: z.looseObject({ lastShift: z.number().int(), days: doubtedDays }).optional(),
-    /** The restored cluster that the till joined, until it is told whether a lost till has printed under its id. */
+    /**
+     * The restored cluster that the till joined. Cleared once it is known whether a lost till printed documents under the
+     * same id.
+     */
     ownPaperDueIn: z.string().optional(),
     skippedPapers: skippedPapers.optional(),
   }),
@@ -96,16 +106,13 @@ export const presence = aggregate(
   z.looseObject({
     terminalId: id,
     folder: z.string(),
-    /**
-     * Identifies this start of the till. A till run from a copy of the folder knows a different id. Older releases omit
-     * it.
-     */
+    /** Identifies this run of the till. A till run from a copy of the folder has a different id. Older releases omit it. */
     life: id.optional(),
-    /** This till runs the cluster's nodes, which end when it does. */
+    /** This till runs the cluster's nodes, which stop when it exits. */
     runsNodes: z.boolean().optional(),
     /** The application's version. Releases up to 0.3.0 omit it. */
     version: z.string().optional(),
-    /** The highest venue level that the till knows. Default: 1. */
+    /** The highest format version that the till supports. Default: 1. */
     level: z.number().int().optional(),
     /** This till can deliver the venue's notifications. */
     notifies: z.boolean().optional(),
@@ -124,7 +131,7 @@ export const presence = aggregate(
 )
 export type StoredPresence = ReturnType<typeof presence.read>
 
-/** What is being done with the cluster, and by whom: one thing at a time. On a lease. */
+/** The cluster task in progress and who started it. Only one runs at a time. The key is on a lease. */
 export const task = aggregate(
   'task',
   ['of'],
@@ -141,7 +148,7 @@ export const task = aggregate(
 )
 export type RunningTask = ReturnType<typeof task.read>
 
-/** A question to every running till: what do you show at the revision that writes this? On a lease. */
+/** Asks every running till what it shows at the revision that wrote this key. The key is on a lease. */
 export const proof = aggregate('proof', ['proofId'], z.looseObject({ proofId: id }), {
   kept: false,
   person: 'nobody',
@@ -161,9 +168,9 @@ export const shown = aggregate(
   z.looseObject({
     proofId: id,
     terminalId: id,
-    /** By event and area: how many places are held, reserved, sold and blocked. Areas without any are left out. */
+    /** The numbers of held, reserved, sold and blocked places, by event and area. Areas with none are omitted. */
     taken: z.record(z.string(), z.record(z.string(), z.tuple([count, count, count, count]))),
-    /** `taken` may lack shelved events that began up to this time. */
+    /** `taken` may omit shelved events that started at or before this time. */
     unloadedUntil: instant.optional(),
   }),
   {
@@ -179,15 +186,15 @@ export const shown = aggregate(
 export type StoredShown = ReturnType<typeof shown.read>
 
 /**
- * A sale or step that the cluster has forgotten and a terminal's journal remembers. A lost order is stored under the
- * terminal that made it, and can be brought back. For a lost step, `order` is the order's state after that step.
+ * A sale or step that the cluster has lost but a terminal's journal still records. A lost order is stored under the
+ * terminal that made it, and can be recovered. For a lost step, `order` is the order's state after that step.
  */
 export const lost = aggregate(
   'lost',
   ['terminalId', 'lostId'],
   lostSale.extend({
     order: storedOrder.optional(),
-    /** The sale's places are blocked. Their claims name this record, and every write to them also writes it. */
+    /** The sale's places are blocked. Their claims refer to this record, and every write to them also writes it. */
     keepsPlaces: z.boolean().optional(),
   }),
   {
@@ -213,7 +220,10 @@ export const deed = z.looseObject({
 })
 export type AuditedAction = z.infer<typeof deed>
 
-/** A deed in its terminal's trail. `hash` covers the record and the hash before it, so that a missing one is seen. */
+/**
+ * An action in its terminal's audit trail. `hash` covers the record and the previous hash, so that a missing record is
+ * detected.
+ */
 export const audit = aggregate(
   'audit',
   ['terminalId', 'n'],
@@ -224,7 +234,7 @@ export const audit = aggregate(
     numbers: z
       .looseObject({ order: z.number(), receipt: z.number(), invoice: z.number().optional() })
       .optional(),
-    /** What a sale, or a step on an order, did to the books. */
+    /** The accounting effect of a sale, or of a step on an order. */
     posting: posting.optional(),
     /** The version of the application that wrote the record. */
     version: z.string().optional(),
@@ -244,8 +254,8 @@ export const audit = aggregate(
 export type AuditRecord = ReturnType<typeof audit.read>
 
 /**
- * Marks an administrative step as done, so that a repetition is recognised however late it comes. Written together with
- * the step's changes, and only if absent; `n` is the number of its audit record.
+ * Marks an administrative step as done, so that a retry is recognised however late it arrives. It is written together
+ * with the step's changes, and only if absent. `n` is the number of its audit record.
  */
 export const step = aggregate(
   'step',

@@ -6,7 +6,7 @@ import { aggregate } from './aggregate'
 const shape = z.looseObject({ username: z.string(), token: z.string() })
 const parts = ['username', 'eventId'] as const
 
-it('compiles no kind that leaves a trait out, or that has a username in its key and calls itself nobody’s', () => {
+it('fails to compile a kind that omits a trait, or that has a username in its key but declares no personal data', () => {
   const [kept, person, secrets, repeats, training] = [
     true,
     'in-key',
@@ -31,7 +31,7 @@ it('compiles no kind that leaves a trait out, or that has a username in its key 
   expect(whole.traits).toMatchObject({ kept, person })
 })
 
-it('hides the secrets of every kind, also in a value that is cut off', () => {
+it('hides the secrets of every kind, even in a truncated value', () => {
   const shown = allKinds.flatMap(kind =>
     kind.traits.secrets.flatMap(field => {
       const key = kind.key(...kind.partNames)
@@ -43,7 +43,7 @@ it('hides the secrets of every kind, also in a value that is cut off', () => {
   expect(JSON.stringify(shown)).not.toContain('sesame')
 })
 
-it('copies into a training no kind that has a secret or a customer’s data', () => {
+it('never copies a kind with secrets or customer data into training', () => {
   const copied = allKinds.filter(({ traits }) => traits.training !== 'none')
   expect(copied.length).toBeGreaterThan(0)
   expect(copied.filter(({ traits }) => traits.secrets.length > 0 || traits.person !== 'nobody')).toEqual([])

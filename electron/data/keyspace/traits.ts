@@ -1,11 +1,11 @@
-/** What the rest of the application must know of a kind of key. No kind compiles without it. */
+/** The properties that the rest of the application needs for each kind of key. The compiler requires them for every kind. */
 export interface AggregateTraits<Part extends string = string> {
-  /** Every till keeps all keys of the kind in its replica, from its start on. */
+  /** Whether every till loads all keys of this kind into its replica at startup and keeps them there. */
   kept: boolean
   /**
-   * Whether the kind has a customer's personal data.
-   * - `in-key`: the key begins with the username. An export has these keys, and an erasure deletes them.
-   * - `by-own-rule`: `services/customers` has code for this kind, or the key ends by itself.
+   * Whether the kind contains a customer's personal data.
+   * - `in-key`: the key begins with the username. An export includes these keys, and an erasure deletes them.
+   * - `by-own-rule`: `services/customers` has specific code for this kind, or the key expires automatically.
    */
   person: ('username' extends Part ? never : 'nobody') | 'in-key' | 'by-own-rule'
   /** Fields, at any depth, that are never shown, printed or exported. */
@@ -13,21 +13,22 @@ export interface AggregateTraits<Part extends string = string> {
   /** The parts of the key that the value repeats in fields of the same names. The audit compares them. */
   repeats: readonly Part[]
   /**
-   * Which keys a training copies. With `of-its-events`, the key begins with an event's id. With `by-own-rule`,
-   * `services/training` takes something out of the value first.
+   * Which keys are copied for training. With `of-its-events`, the key begins with an event's id. With `by-own-rule`,
+   * `services/training` strips something from the value first.
    */
   training: 'none' | 'all' | 'of-its-events' | 'by-own-rule'
   /**
-   * How a change of such a key comes back from the tills' journals after a restore.
-   * - `alone`: if the key is as the change found it, even where the change's audit record no longer fits its trail.
-   * - `with-trail`: only together with its audit record, because the books are added up from those.
-   * - `trail`: the kind is a part of an audit trail.
-   * - `newest`: tills write the key by themselves, so another value keeps no change from coming back.
+   * How a change to such a key is recovered from the tills' journals after a restore.
+   * - `alone`: if the key is in the state that the change expected, even if the change's audit record no longer fits its
+   * trail.
+   * - `with-trail`: only together with its audit record, because the accounts are calculated from those records.
+   * - `trail`: the kind is part of an audit trail.
+   * - `newest`: tills write the key automatically, so a different value does not block a change from being recovered.
    */
   comesBack: 'never' | 'alone' | 'with-trail' | 'trail' | 'newest'
-  /** The keys hang on a lease, and so end by themselves. */
+  /** The keys are attached to a lease, and so expire automatically. */
   onLease?: true
-  /** The key's last part is a number of this many digits, so that keys sort as the numbers do. */
+  /** The key's last part is a number padded to this many digits, so that the keys sort numerically. */
   digits?: number
 }
 

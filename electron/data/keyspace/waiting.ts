@@ -16,14 +16,17 @@ export const wish = aggregate(
     at: instant,
     ...wished.shape,
     phone: z.string().max(40).optional(),
-    /** The start for which the customer has come to the foyer. So a postponement ends it. */
+    /** The start time for which the customer is waiting in the foyer, so that it lapses if the performance is postponed. */
     hereFor: instant.optional(),
-    /** The reservation that was made as the offer, or the sale that met the wish without one. Its state says what came of it. */
+    /**
+     * The reservation that was made as the offer, or the sale that fulfilled the entry without an offer. Its state shows
+     * the outcome.
+     */
     orderId: id.optional(),
     /** The overdue reservations that were to be released for an offer. */
     needed: z.array(id).optional(),
     call: callOutcome.optional(),
-    /** The offer's own end, from before it was accepted. */
+    /** The offer's original expiry time, before it was accepted. */
     offeredUntil: instant.optional(),
   }),
   {
@@ -38,7 +41,7 @@ export const wish = aggregate(
 )
 export type WaitingListEntry = ReturnType<typeof wish.read>
 
-/** A supervisor lets one till sell past a performance's waiting list. */
+/** A supervisor's approval for one till to sell ahead of a performance's waiting list. */
 export const bypass = aggregate(
   'bypass',
   ['eventId'],

@@ -6,7 +6,7 @@ import { eventRow } from './views'
 
 const venue = venueForEachTest()
 
-it('says when only wheelchair places are left', async () => {
+it('reports when only wheelchair places are left', async () => {
   const eventId = 'friday'
   const { areaId, ticketType } = hallTicket
   await openHall(venue.keys, {

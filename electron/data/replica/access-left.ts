@@ -14,7 +14,7 @@ function accessSeats(section: Section): Seat[] {
   return seats
 }
 
-/** Whether the `left` places of a venue are all wheelchair places and companions' seats. */
+/** Whether the `left` remaining places of an event are all wheelchair places and companion seats. */
 export function isOnlyAccessLeft({ areas, ticketTypes }: EventInventory, left: number): boolean {
   let all = 0
   for (const { section } of areas.values()) all += section ? accessSeats(section).length : 0

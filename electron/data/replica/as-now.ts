@@ -7,8 +7,8 @@ type WithTickets = { lines: readonly TicketLine[] } & Partial<
 >
 
 /**
- * Gives the tickets of an order or basket their events' current name and start. A ticket that was given back keeps the
- * start that it was sold for. For display, never for storing.
+ * Updates the tickets of an order or basket with their events' current names and start times. A refunded ticket keeps the
+ * start time that it was sold for. Use the result for display only, and never store it.
  */
 export function withEventsNow<Owner extends WithTickets>(
   { inventories }: Pick<ReplicaState, 'inventories'>,
@@ -22,7 +22,7 @@ export function withEventsNow<Owner extends WithTickets>(
     const hasChanged = name !== line.eventName || eventStart !== line.eventStart
     return hasChanged ? { ...line, eventName: name, eventStart } : line
   }
-  // A reservation that has ended was not given back: its guest is told about the performance as it stands.
+  // An ended reservation was not refunded, so its customer sees the performance's current details.
   const kept = new Set(status === 'void' ? [] : keptLines({ status: 'sold', lines: [...lines], refunds }))
   return {
     ...owner,

@@ -3,12 +3,12 @@ import { basketEnded } from '#shared/contract/actions'
 import { keyspace, type StoredBasket } from '../keyspace'
 import type { BasketEndDetail, ReplicaState } from './state'
 
-/** How many ended baskets are remembered, for a till that asks late. */
+/** How many ended baskets are remembered, in case a till asks about one later. */
 const remembered = 500
 /** Only records about baskets are parsed, to skip the record that every sale writes. */
 const aboutBasket = `"subject":"${keyspace.basket.prefix()}`
 
-/** If `text` is the audit record of a basket's end, stores who ended it, by the basket's key. */
+/** If `text` is the audit record of a basket ending, stores who ended it under the basket's key. */
 export function noteBasketEnd({ basketEnds, staff }: ReplicaState, text: string): void {
   if (!text.includes(aboutBasket)) return
   const record = keyspace.audit.decode(text)
@@ -31,7 +31,7 @@ export function noteMovedFrom(
   note(ends, keyspace.basket.key(movedFrom.terminalId, movedFrom.basketId), { how, byName, terminalId })
 }
 
-/** Copies the ends from an earlier picture of the same cluster: an ended basket stays ended. */
+/** Copies the basket ends from an earlier snapshot of the same cluster, because an ended basket stays ended. */
 export function keepBasketEnds(
   ends: Map<string, BasketEndDetail>,
   earlier: ReadonlyMap<string, BasketEndDetail>,

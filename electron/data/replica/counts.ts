@@ -1,7 +1,7 @@
 import type { StoredShown } from '../keyspace'
 import type { ReplicaState } from './state'
 
-/** The start of the latest event that is unloaded. */
+/** The start time of the latest unloaded event. */
 export function unloadedUntil({ inventories }: ReplicaState): string | undefined {
   let latestMs = Number.NEGATIVE_INFINITY
   for (const { unloaded, event } of inventories.values())
@@ -9,14 +9,17 @@ export function unloadedUntil({ inventories }: ReplicaState): string | undefined
   return Number.isFinite(latestMs) ? new Date(latestMs).toISOString() : undefined
 }
 
-/** How many slots of each area are taken, and how, as this terminal shows it: its answer to a proof. It lacks unloaded events. */
+/**
+ * This terminal's answer to an integrity check: the number of slots taken in each area, by state. Unloaded events are
+ * omitted.
+ */
 export function takenIn(state: ReplicaState): StoredShown['taken'] {
   const taken: StoredShown['taken'] = {}
   const returning = [...state.returning.values()]
   for (const [eventId, inventory] of state.inventories)
     for (const [areaId, { claims }] of inventory.unloaded ? [] : inventory.areas) {
       const { held, reserved, sold } = claims.counts
-      // A proof counts claims, and a place on its way back to its block has none.
+      // An integrity check counts claims, and a place that is returning to its block has none.
       const blocked =
         claims.counts.blocked -
         returning.filter(one => one.eventId === eventId && one.areaId === areaId).length

@@ -4,7 +4,7 @@ import type { ReplicaState } from './state'
 
 type Ends = Pick<ReplicaState, 'timedBlocks' | 'reservations'>
 
-/** Tracks a claim's expiry: a block's release time, or that the claim's order may be a reservation. */
+/** Tracks when a claim expires, by recording a block's release time or noting that the claim's order may be a reservation. */
 export function noteClaim(state: Ends, kv: KeyValue, claim: Claim | undefined): void {
   if (claim?.state === 'block' && claim.releaseAt)
     state.timedBlocks.set(kv.key, { releaseAt: claim.releaseAt, modRevision: kv.modRevision })
@@ -15,7 +15,7 @@ export function noteClaim(state: Ends, kv: KeyValue, claim: Claim | undefined): 
   if (!state.reservations.has(key)) state.reservations.set(key, undefined)
 }
 
-/** Occurs in the text of every reserved order, whichever build wrote it, and in few other orders. */
+/** Appears in the text of every reserved order, whichever build wrote it, and in few other orders. */
 const reservedText = '"status":"reserved"'
 
 /**

@@ -26,7 +26,7 @@ async function take<S, C>(items: AsyncGenerator<FeedItem<S, C>, void>, count: nu
 }
 
 describe('a feed', () => {
-  it('begins with what is now, and goes on with every change', async () => {
+  it('starts with the current state, then sends every change', async () => {
     const { feed, add } = counted()
     const items = feed.follow(undefined, undefined)
     const first = await take(items, 1)
@@ -39,7 +39,7 @@ describe('a feed', () => {
     ])
   })
 
-  it('gives a page that comes back only what it missed', async () => {
+  it('sends a reconnecting page only the changes that it missed', async () => {
     const { feed, add } = counted()
     for (let n = 0; n < 5; n++) add()
     const items = feed.follow({ epoch: 'a', revision: 13 }, undefined)
@@ -53,7 +53,7 @@ describe('a feed', () => {
     ['another cluster', { epoch: 'b', revision: 15 }],
     ['a revision that is not reached yet', { epoch: 'a', revision: 99 }],
     ['a revision from before anything is remembered', { epoch: 'a', revision: 9 }],
-  ])('starts over for a page that stood at %s', async (_, resume) => {
+  ])('starts over for a page that resumes from %s', async (_, resume) => {
     const { feed, add } = counted()
     for (let n = 0; n < 5; n++) add()
     expect(await take(feed.follow(resume, undefined), 1)).toMatchObject([{ kind: 'snapshot', revision: 15 }])
@@ -67,7 +67,7 @@ describe('a feed', () => {
     expect(await take(items, 1)).toEqual([{ kind: 'snapshot', epoch: 'a', revision: 3_010, value: 3_000 }])
   })
 
-  it('ends when its page is gone, and forgets it', async () => {
+  it('ends and forgets the reader when its page is closed', async () => {
     const { feed } = counted()
     const gone = new AbortController()
     const items = feed.follow(undefined, gone.signal)

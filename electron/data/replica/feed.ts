@@ -8,7 +8,7 @@ export type FeedItem<S, C> =
   | { kind: 'snapshot'; epoch: string; revision: number; value: S }
   | { kind: 'change'; revision: number; value: C }
 
-/** Changes a feed remembers, so that a page that was away for a moment gets only what it missed. */
+/** How many changes a feed keeps, so that a briefly disconnected page gets only the ones it missed. */
 const remembered = 1_000
 
 /** A reader this far behind gets one snapshot instead of everything it missed. */
@@ -35,7 +35,7 @@ export class Feed<S, C> {
     this.#knownSince = now().revision
   }
 
-  /** What a snapshot would say now. */
+  /** The value that a snapshot would contain now. */
   get current(): S {
     return this.now().value
   }
@@ -46,7 +46,7 @@ export class Feed<S, C> {
 
   publish(revision: number, value: C): void {
     this.#past.push({ revision, value })
-    // Cut only between revisions: a resuming reader names a revision, and has all of it.
+    // Trim only at revision boundaries, because a resuming reader has all of the revision that it names.
     while (this.#past.length > remembered) this.#knownSince = this.#past.shift()?.revision ?? this.#knownSince
     for (const reader of this.#readers) {
       if (reader.queue.length >= queueLimit) reader.startOver = true
@@ -65,7 +65,7 @@ export class Feed<S, C> {
     }
   }
 
-  /** Ends when `signal` aborts or the reader stops asking. */
+  /** Ends when `signal` aborts or the reader stops iterating. */
   async *follow(
     resume: Resume | undefined,
     signal: AbortSignal | undefined,

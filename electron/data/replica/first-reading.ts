@@ -6,15 +6,15 @@ import { settingOf } from './venue-settings'
 
 const { config, event, user } = keyspace
 
-/** A new picture reads these first, because they say what else it needs. */
+/** A new snapshot reads these first, because they determine what else it needs. */
 export const readFirst = [config.shelf.prefix(), event.prefix()]
 
 export const keptKinds = [...new Set(allKinds.filter(({ traits }) => traits.kept).map(kind => kind.prefix()))]
 
 /**
- * Marks the shelved events of a picture that has `readFirst` as unloaded.
+ * Marks the shelved events as unloaded, once a snapshot has read `readFirst`.
  * @param staysLoaded whether an event is loaded even if it is shelved
- * @returns what else the picture reads
+ * @returns the remaining parts for the snapshot to read
  */
 export function readNext(
   state: ReplicaState,

@@ -41,43 +41,44 @@ export {
 } from './venue-settings'
 export { capacityOf, eventRow, listedEvent, summarise, venueOf } from './views'
 
-/** How long a venue nobody looks at is kept up to date, so that a page coming back resumes. */
+/** How long an inventory with no viewers is kept up to date, so that a returning page can resume. */
 const idleInventoryMs = 60_000
-/** A watch brings a revision in milliseconds, and a lost one is open again within seconds. */
+/** A watch delivers a revision in milliseconds, and a broken watch reopens within seconds. */
 const reachedWithinMs = 10_000
 
-/** This terminal's live picture of the cluster. Everything on a screen comes from here; no decision does. */
+/** This terminal's live copy of the cluster. It supplies everything shown on screen, but is never the basis for a decision. */
 export interface Replica {
   readonly state: Readonly<ReplicaState>
   readonly epoch: string
-  /** Settles with the first whole picture. */
+  /** Settles when the first snapshot is complete. */
   readonly ready: Promise<void>
   readonly events: Feed<{ events: EventSummary[] }, { changed: EventSummary[]; removed: string[] }>
   readonly unreadable: Feed<{ values: UnreadableValue[] }, { values: UnreadableValue[] }>
   /**
-   * Loads those of these events that are shelved. Call it before reading the places of an event that may be long over.
+   * Loads any of these events that are shelved. Call it before reading the places of an event that may have ended long
+   * ago.
    * @throws ClusterFailure
    */
   open(eventIds: Iterable<string>): Promise<void>
-  /** Whether an event is being loaded, so that the state may lack its reservations. */
+  /** Whether an event is being loaded, in which case the state may be missing its reservations. */
   isOpening(): boolean
-  /** The live venue of an event that is loaded, or undefined when there is no such event. */
+  /** The live inventory of a loaded event, or undefined if there is no such event. */
   inventory(eventId: string): Feed<Inventory, InventoryChange> | undefined
   /** `why`: the matching words of each event, if the list does not show them. */
   search(query: EventQuery): { eventIds: string[]; why: Record<string, string> }
-  /** Called after every batch of changes, and after every new picture. @returns how to stop it. */
+  /** Called after every batch of changes and every new snapshot. @returns a function that removes the listener. */
   onChange(listener: (touched: Touched, revision: number) => void): () => void
   /**
-   * Resolves once the picture holds `revision`.
-   * @throws ClusterFailure `unavailable` if that takes more than a few seconds: a till waits here between two tries of
-   *   a sale, and can sell nothing else meanwhile
+   * Resolves once the replica has reached `revision`.
+   * @throws ClusterFailure `unavailable` if that takes more than a few seconds, because a till waits here before retrying
+   * a sale and cannot sell anything else until then
    */
   reached(revision: number): Promise<void>
   readonly watching: MirrorState
   close(): void
 }
 
-/** Starts mirroring at once; the picture is empty until `ready`. */
+/** Starts mirroring immediately. The state is empty until `ready` resolves. */
 export function createReplica(options: { connection: Connection; log: Log; now: () => number }): Replica {
   const { connection, log, now } = options
   let state = emptyState()
@@ -102,14 +103,14 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     at(problems()),
   )
 
-  /** Builds a new picture while the old one is still shown. The raw keys are not kept. */
+  /** Builds a new state from a snapshot while the old one is still shown. The raw keys are not kept. */
   const beginPicture = (): MirrorTarget => {
     const next = emptyState()
     const touched = { ...nothingTouched(), anew: true }
     return {
       take(kvs) {
         for (const kv of kvs) apply(next, { type: 'put', key: kv.key, kv, revision: kv.modRevision }, touched)
-        // A new picture replaces all slots, so there is no need to list them.
+        // A new snapshot replaces all slots, so there is no need to list them.
         touched.slots.clear()
       },
       others: async () => readNext(next, opening.isInUse, now()),
@@ -121,7 +122,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   }
 
   const showPicture = (next: ReplicaState, clusterId: string, touched: Touched) => {
-    // A till whose last basket went meanwhile has none in the new picture.
+    // A till whose last basket has ended in the meantime does not appear in the new snapshot's baskets.
     for (const { value } of state.baskets.values()) touched.baskets.add(value.terminalId)
     if (clusterId === epoch) keepBasketEnds(next.basketEnds, state.basketEnds)
     state = next
@@ -160,7 +161,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     for (const change of changes) apply(state, change, touched)
     state.revision = revision
     touched.slots.clear()
-    // The list of events changes only if the event has come back into it.
+    // The event list changes only if the event is listed again.
     if (listedEvent(state.inventories.get(eventId), now())) {
       search.update(eventId, state.inventories.get(eventId))
       events.startOver()
@@ -186,7 +187,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     events.publish(revision, { changed, removed })
   }
 
-  /** An event that is gone has no venue to show; its feed goes quiet and the list says that it was removed. */
+  /** A deleted event has no inventory to show. Its feed goes quiet, and the event list reports the removal. */
   const restartInventory = (eventId: string, feed: Feed<Inventory, InventoryChange>) => {
     if (inventoryView(state, eventId)) feed.startOver()
   }

@@ -1,7 +1,7 @@
 import { emptyClaims, growTo } from './packed-claims'
 import type { AreaState, EventInventory, ReplicaState } from './state'
 
-/* The replica keeps a venue or an area from the first key that names it until the last one is gone. */
+/* The replica keeps an inventory or area for as long as any key refers to it. */
 
 export function inventoryOf(state: ReplicaState, eventId: string): EventInventory {
   let inventory = state.inventories.get(eventId)
@@ -29,7 +29,7 @@ class UnloadedArea implements AreaState {
   }
 }
 
-/** Gives the areas of an unloaded venue room for the claims that are about to be applied. */
+/** Allocates space in the areas of an unloaded inventory for the claims that are about to be applied. */
 export function beginLoading(inventory: EventInventory): void {
   inventory.unloaded = false
   for (const [areaId, { area, section }] of inventory.areas) {
@@ -39,7 +39,7 @@ export function beginLoading(inventory: EventInventory): void {
   }
 }
 
-/** Claims can outlast their area: a move to another plan removes the area first, and then moves its guests. */
+/** Claims can outlive their area, because a move to another plan removes the area before it moves the customers. */
 export function forgetAreaWhenEmpty(state: ReplicaState, eventId: string, areaId: string): void {
   const [inventory, kept] = [inventoryOf(state, eventId), areaOf(state, eventId, areaId)]
   if (kept.area || (!inventory.unloaded && Object.values(kept.claims.counts).some(count => count > 0))) return

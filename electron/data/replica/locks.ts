@@ -6,7 +6,7 @@ import { keptOf, type ReplicaState } from './state'
 
 const { order, gift, voucher, conflict } = keyspace
 
-/** What stays as it is until an admin has decided about a change that a restore lost. By key, or by a kind's prefix. */
+/** The locks that apply until an admin resolves a change lost in a restore, by key or by a kind's prefix. */
 export function locksIn(state: ReplicaState): Map<string, Lock> {
   const keys = [
     ...[...keptOf(state, conflict).values()].flatMap(({ settled, locks }) => (settled ? [] : locks)),
@@ -19,7 +19,7 @@ export function locksIn(state: ReplicaState): Map<string, Lock> {
   return new Map(keys.map(key => [key, lockOn(key)]))
 }
 
-/** A lost order whose tickets and money have all gone back needs no decision. */
+/** A lost order that was fully returned and refunded needs no decision. */
 export const isShown = ({
   action,
   tickets,
@@ -30,7 +30,7 @@ export const isShown = ({
   totalMinor: number
 }) => action !== undefined || tickets > 0 || totalMinor > 0
 
-/** The keys of the gift cards and vouchers that an order names. */
+/** The keys of the gift cards and vouchers that an order refers to. */
 export function codeKeysOf({ discounts, goods = [], payments, refunds }: Order): string[] {
   const cards = [
     ...goods.map(({ code }) => code),

@@ -7,11 +7,11 @@ import { isShown, locksIn } from './locks'
 import { keptOf, type ReplicaState } from './state'
 import { settingOf } from './venue-settings'
 
-/** Undefined in a venue whose tills keep no journal of changes, because it is below level 5. */
+/** Undefined below format version 5, where tills keep no journal of changes. */
 export const restoreEpochIn = (state: ReplicaState): RestoreEpoch | undefined =>
   keptOf(state, keyspace.era).get(restoreEpochKey)
 
-/** The changes that could not come back after a restore, settled or not, newest first. */
+/** The changes that could not be recovered after a restore, settled or not, newest first. */
 export const conflictsIn = (state: ReplicaState): Conflict[] =>
   [...keptOf(state, keyspace.conflict).values()].sort((a, b) => (a.at < b.at ? 1 : -1))
 
@@ -24,8 +24,8 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
 }
 
 /**
- * The unsettled lost sales, and the terminals that may have lost more: those that last compared their journals with
- * another cluster, or before this cluster lost data.
+ * The unsettled lost sales, and the terminals that may have more. Those are the terminals that last compared their
+ * journals with another cluster, or did so before this cluster lost data.
  */
 export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
   const lost = lostSalesIn(state)

@@ -4,7 +4,7 @@ import { slotState } from '#shared/selling/occupancy'
 import { shownState } from './shown-slots'
 import type { AreaState, EventInventory } from './state'
 
-/** How many free places of an area no ticket type sells. */
+/** The number of available places in an area that are not sold by any ticket type. */
 export function notOffered({ ticketTypes }: EventInventory, kept: AreaState): number {
   const area = kept.area?.value
   if (!area) return 0
@@ -19,7 +19,7 @@ export function notOffered({ ticketTypes }: EventInventory, kept: AreaState): nu
   return count
 }
 
-/** How many places of a standing area are free. */
+/** The number of available places in a standing area. */
 export function freeStanding(kept: AreaState | undefined): number {
   if (!kept?.area) return 0
   const { sold, reserved, held, blocked } = kept.claims.counts

@@ -11,7 +11,7 @@ const seatsIn = ({ areas }: EventInventory, zones: readonly string[]) =>
     zones.map(zone => ({ kept, slots: (kept.section && slotsByZone(kept.section).get(zone)) ?? [] })),
   )
 
-/** A ticket type's free places. A wheelchair place that stands instead of seats counts only where no seat is free. */
+/** A ticket type's available places. A wheelchair place that replaces seats is counted only if no seat is available. */
 export function placesLeftOf(inventory: EventInventory, { sells }: TicketType): number {
   if (sells.by === 'area') return freeStanding(inventory.areas.get(sells.areaId))
   const states = seatsIn(inventory, sells.zones).flatMap(({ kept, slots }) =>
@@ -20,7 +20,7 @@ export function placesLeftOf(inventory: EventInventory, { sells }: TicketType): 
   return states.filter(state => state === slotState.free).length || states.length
 }
 
-/** It stops at the first free place, so a list of the whole programme stays cheap. */
+/** Stops at the first available place, so that listing the whole programme stays cheap. */
 export const hasFreePlace = (inventory: EventInventory, type: TicketType): boolean =>
   type.sells.by === 'area'
     ? placesLeftOf(inventory, type) > 0
@@ -29,8 +29,8 @@ export const hasFreePlace = (inventory: EventInventory, type: TicketType): boole
       )
 
 /**
- * An event's price "from", before the fee. Only ticket types with a free place count: those on sale, or else those
- * whose sale is still to open.
+ * An event's "from" price, excluding the fee. It considers only ticket types with an available place: those on sale or,
+ * failing that, those not yet on sale.
  */
 export function priceFromMinor(state: ReplicaState, eventId: string, nowMs: number): number | undefined {
   const inventory = state.inventories.get(eventId)

@@ -2,7 +2,7 @@ import type { KeyValueChange, Connection } from '../../cluster/etcd/model'
 import { eventOfPlace, shelvedIn, shelvedKinds } from './shelf'
 import type { ReplicaState, Touched } from './state'
 
-/** How many events are read side by side. */
+/** How many events are read concurrently. */
 const readAtOnce = 8
 const againAfterMs = 1_000
 
@@ -15,17 +15,20 @@ interface OpeningOptions {
 }
 
 /**
- * Loads shelved events: those that somebody asks for, those whose places change, and those that leave the shelf. An event
- * stays loaded until the till ends.
+ * Loads a shelved event when it is requested, when its places change or when it is unshelved. An event stays loaded until
+ * the till exits.
  */
 export function createOpening({ connection, state, now, onRead }: OpeningOptions) {
   const opened = new Set<string>()
-  /** The events that are being read, with the changes that the watch has brought meanwhile. */
+  /** The events being read, with the changes that the watch has delivered during the read. */
   const reading = new Map<string, { meanwhile: KeyValueChange[]; done: Promise<void> }>()
   let isClosed = false
   const isUnloaded = (eventId: string) => state().inventories.get(eventId)?.unloaded === true
 
-  /** A read is at least as new as the replica. Where it is newer, the watch repeats changes, and ends at the same state. */
+  /**
+   * A read is at least as recent as the replica. If it is more recent, the watch replays some changes and converges on
+   * the same state.
+   */
   async function read(eventId: string, meanwhile: readonly KeyValueChange[]): Promise<void> {
     const picture = state()
     const newest = new Map<string, KeyValueChange>()
@@ -67,13 +70,13 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
   }
 
   return {
-    /** Whether a new picture must load the event, because somebody may be using it. */
+    /** Whether a new snapshot must load the event, because it may be in use. */
     isInUse: (eventId: string) =>
       opened.has(eventId) || (state().inventories.has(eventId) && !isUnloaded(eventId)),
     open,
     /** Whether an event is waiting to be loaded. */
     isBusy: () => [...opened].some(isUnloaded),
-    /** @returns whether the change is of a place of an unloaded event. It is applied when that event is loaded. */
+    /** @returns whether the change affects a place in an unloaded event. If so, it is applied when that event is loaded. */
     holdsBack(change: KeyValueChange): boolean {
       const eventId = eventOfPlace(change.key)
       if (eventId === undefined || !isUnloaded(eventId)) return false
@@ -81,7 +84,7 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
       if (!reading.has(eventId)) openSoon([eventId])
       return true
     },
-    /** Loads the events that these changes have taken off the shelf. */
+    /** Loads the events that these changes have unshelved. */
     follow({ kinds, edited }: Touched): void {
       if (!kinds.has('config') && edited.size === 0) return
       const { inventories } = state()

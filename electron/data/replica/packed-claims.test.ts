@@ -5,7 +5,7 @@ import { emptyClaims, freeSlots, holderOf, packedText, setSlot, stateOf } from '
 
 const change = fc.record({ slot: fc.nat(60), state: fc.constantFrom<ClaimState>('.', 'h', 'r', 's', 'b') })
 
-it('says of every slot what was last said of it, and counts what it says', () => {
+it('returns the last state set for every slot, with matching counts', () => {
   fc.assert(
     fc.property(fc.array(change), changes => {
       const claims = emptyClaims()
@@ -34,7 +34,7 @@ it('says of every slot what was last said of it, and counts what it says', () =>
   )
 })
 
-it('knows why a place is blocked for as long as it is, and keeps the reason of neighbours once', () => {
+it('keeps a block’s reason while the place is blocked, and shares it between neighbours', () => {
   const claims = emptyClaims()
   const why = () => ({ kind: 'press' as const, reason: 'Reviewers' })
   for (const slot of [3, 4]) setSlot(claims, slot, 'b', why())
@@ -46,7 +46,7 @@ it('knows why a place is blocked for as long as it is, and keeps the reason of n
   expect(claims.blocks.size).toBe(0)
 })
 
-it('keeps a claim past the area’s end, and does not send it', () => {
+it('keeps a claim beyond the end of the area, but does not send it', () => {
   const claims = emptyClaims()
   setSlot(claims, 7, 's')
   expect(packedText(claims, 3)).toBe('...')

@@ -4,8 +4,8 @@ import { type ClaimState, slotState } from '#shared/selling/occupancy'
 const code = { free: 46, h: 104, r: 114, s: 115, b: 98 } as const
 
 /**
- * Who has the slots of one area: a byte a slot, the terminal's id for those on hold, the reason for those blocked.
- * 50,000 seats are 50 KB, and one change touches one byte.
+ * The claims of one area: one byte per slot, plus the terminal id for held slots and the reason for blocked ones. 50,000
+ * seats take 50 KB, and one change touches one byte.
  */
 export interface PackedClaims {
   bytes: Uint8Array
@@ -26,7 +26,7 @@ export function emptyClaims(): PackedClaims {
   }
 }
 
-/** Makes room for `capacity` slots; never takes room away, since a claim past the end must stay visible. */
+/** Grows the array to `capacity` slots. It never shrinks, because a claim beyond the end must stay visible. */
 export function growTo(claims: PackedClaims, capacity: number): void {
   if (capacity > claims.bytes.length) {
     const bytes = new Uint8Array(Math.max(capacity, 64)).fill(code.free)
@@ -36,7 +36,7 @@ export function growTo(claims: PackedClaims, capacity: number): void {
   claims.length = Math.max(claims.length, capacity)
 }
 
-/** Puts `slot` into `state`; `by` says who holds it, for a hold, and why it is blocked, for a block. */
+/** Sets the state of `slot`. `by` is the holder for a hold, or the reason for a block. */
 export function setSlot(claims: PackedClaims, slot: number, state: ClaimState, by?: string | BlockWhy): void {
   growTo(claims, slot + 1)
   count(claims, stateOf(claims, slot), -1)
@@ -75,13 +75,13 @@ export function stateOf(claims: PackedClaims, slot: number): ClaimState {
   }
 }
 
-/** One character a slot, for `capacity` slots: what a feed sends. */
+/** Encodes `capacity` slots as one character each, for sending in a feed. */
 export function packedText(claims: PackedClaims, capacity: number): string {
   growTo(claims, capacity)
   return Buffer.from(claims.bytes.buffer, claims.bytes.byteOffset, capacity).toString('latin1')
 }
 
-/** The numbers of the free slots below `capacity`, ascending. */
+/** The numbers of the available slots below `capacity`, in ascending order. */
 export function freeSlots(claims: PackedClaims, capacity: number): number[] {
   const free: number[] = []
   for (let slot = 0; slot < capacity; slot++) if (stateOf(claims, slot) === slotState.free) free.push(slot)

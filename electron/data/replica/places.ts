@@ -15,7 +15,7 @@ export interface PlaceFound extends Partial<Pick<Seat, 'zone' | 'kind' | 'door' 
   placeLabel: string
 }
 
-/** What `slot` of `areaId` is, as this terminal knows the venue; undefined when there is no such place. */
+/** Looks up `slot` of `areaId` in this terminal's inventory. Returns undefined if there is no such place. */
 export function placeAt(
   state: ReplicaState,
   inventory: EventInventory,
@@ -44,13 +44,16 @@ export function typesSelling(state: ReplicaState, place: Place): TicketType[] {
   return types.filter(type => isSoldBy(type, found)).sort((a, b) => a.rank - b.rank)
 }
 
-/** A place that must have no claim. It is a requested place itself, or the rival that `ends` one. */
+/**
+ * A place that must be unclaimed. It is either a requested place, or a rival whose claim would rule out the requested
+ * place in `ends`.
+ */
 export type RequiredPlace = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
   placeLabel: string
   ends?: EndedPlace
 }
 
-/** The rivals of a place. A transaction that claims the place must compare that they have no claim. */
+/** The rivals of a place, which occupy the same space. A transaction that claims the place must check that they are unclaimed. */
 export function rivalsOf(state: ReplicaState, place: Omit<RequiredPlace, 'ends'>): RequiredPlace[] {
   const { eventId, areaId, slot, placeLabel } = place
   const inventory = state.inventories.get(eventId)

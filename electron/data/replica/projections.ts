@@ -25,16 +25,16 @@ import type { ReplicaState, Touched } from './state'
 import { noteLent, showUnclaimed } from './unclaimed'
 
 /**
- * How each kind of key is shown. `put` gets the parsed value, or undefined when the stored text could not be read;
- * `remove` the parts of a key that is gone. Depends on nothing but its arguments: the same changes always give the
- * same state.
+ * How each kind of key is applied to the state. `put` receives the parsed value, or undefined if the stored text is
+ * unreadable. `remove` receives the parts of a deleted key. Both are deterministic, so the same changes always produce
+ * the same state.
  */
 interface Projection {
   put(state: ReplicaState, parts: string[], value: unknown, kv: KeyValue, touched: Touched): void
   remove(state: ReplicaState, parts: string[], key: string, touched: Touched): void
 }
 
-/** Takes one change into `state` and notes in `touched` what it touched. */
+/** Applies one change to `state`, and records what it affected in `touched`. */
 export function apply(state: ReplicaState, change: KeyValueChange, touched: Touched): void {
   state.revision = Math.max(state.revision, change.revision)
   const { kind, parts } = kindAndParts(change.key) ?? { parts: [] }
@@ -101,7 +101,7 @@ const touchHalls = (_state: ReplicaState, _parts: string[], touched: Touched) =>
   touched.halls = true
 }
 
-/** For a kind that is kept and has no projection of its own. `keptOf` reads it. */
+/** The projection for a `kept` kind that has none of its own. Read the values with `keptOf`. */
 const asStored = record(
   ({ kept }, _, key) => {
     const name = key.slice(0, key.indexOf(':'))
@@ -182,7 +182,7 @@ const projections: Partial<Record<string, Projection>> = {
       const claim = value as Claim | undefined
       noteClaim(state, kv, claim)
       if (state.returning.size > 0) state.returning.delete(kv.key)
-      // A claim nobody can read is still a claim: the slot is not free.
+      // An unreadable claim is still a claim, so the slot is not available.
       const shown = claim ? shownAs[claim.state] : slotState.blocked
       const by = claim?.state === 'hold' ? claim.terminalId : claim?.state === 'block' ? claim : undefined
       setSlot(areaOf(state, eventId, areaId).claims, Number(slot), shown, by)
@@ -247,14 +247,15 @@ const projections: Partial<Record<string, Projection>> = {
     }),
     (_, [terminalId = ''], touched) => touched.presences.add(terminalId),
   ),
-  // Snapshots omit proofs: a new picture does not know what the till showed when the proof asked.
+  // Snapshots omit integrity checks, because a new snapshot cannot show what the till displayed when the check was
+  // requested.
   [keyspace.proof.name]: {
     put(_state, [proofId = ''], _value, { leaseId }, touched) {
       if (leaseId !== undefined) touched.integrityChecks.set(proofId, leaseId)
     },
     remove() {},
   },
-  // Notifications and subscriptions are not kept: whoever needs one reads it.
+  // Notifications and subscriptions are not kept in the replica, but read on demand.
   [keyspace.inbox.name]: {
     put: (_state, [username = ''], _value, _kv, touched) => void touched.inboxes.add(username),
     remove: (_state, [username = ''], _key, touched) => void touched.inboxes.add(username),
@@ -296,7 +297,7 @@ const projections: Partial<Record<string, Projection>> = {
     value => value as unknown,
     (state, [name = ''], touched) => {
       touched.welcome = true
-      // Every venue shows the price types and the kinds of hold.
+      // Every inventory includes the price types and the kinds of hold.
       if ([keyspace.config.priceTypes.key(), keyspace.config.holds.key()].includes(`config:${name}`))
         for (const eventId of state.inventories.keys()) touched.rebuilt.add(eventId)
     },

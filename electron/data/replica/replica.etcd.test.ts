@@ -26,7 +26,7 @@ beforeAll(async () => {
   cluster = await workerCluster()
 })
 
-/** Everything the screens could show of a state, in a form that compares. */
+/** Everything that the screens could show of a state, in a comparable form. */
 function shown(state: ReplicaState) {
   return {
     venues: [...state.inventories.keys()]
@@ -50,7 +50,7 @@ async function freshState(connection: Connection, revision: number): Promise<Rep
 }
 
 describe('the replica', () => {
-  it('is not waited for without end by those who need a revision that does not come', async () => {
+  it('times out when waiting for a revision that never arrives', async () => {
     const namespace = cluster.freshNamespace()
     const connection = cluster.connection(namespace)
     await openSmallVenue(connection)
@@ -67,7 +67,7 @@ describe('the replica', () => {
     }
   })
 
-  it('equals a fresh read at the same revision after many cuts of its line', async () => {
+  it('equals a fresh read at the same revision after many disconnections', async () => {
     const namespace = cluster.freshNamespace()
     const direct = cluster.connection(namespace)
     await openSmallVenue(direct)
@@ -82,7 +82,7 @@ describe('the replica', () => {
     for (let cut = 0; cut < (soaking ? 200 : 30); cut++) {
       await Promise.all(Array.from({ length: 3 }, () => scribble(direct, random)))
       proxy.cut()
-      // Now and then, let the replica catch up before the next cut.
+      // Now and then, let the replica catch up before the next disconnection.
       if (cut % 10 === 0) await caughtUp(direct, replica)
     }
     await caughtUp(direct, replica)
@@ -92,7 +92,7 @@ describe('the replica', () => {
     connection.close()
   }, 120_000)
 
-  it('row 39: a page is fed what is available: the snapshot and then the changes give what a fresh snapshot gives', async () => {
+  it('row 39: the availability feed’s snapshot plus its changes equal a fresh snapshot', async () => {
     const connection = cluster.connection()
     await openSmallVenue(connection)
     const replica = createReplica({ connection, log: quietLog, now })
@@ -126,7 +126,7 @@ describe('the replica', () => {
     replica.close()
   })
 
-  it('shows a value nobody can read by its key, keeps its slot taken, and nothing else breaks', async () => {
+  it('reports an unreadable value by its key, keeps its slot taken, and otherwise keeps working', async () => {
     const connection = cluster.connection()
     await openSmallVenue(connection)
     const replica = createReplica({ connection, log: quietLog, now })
@@ -149,7 +149,7 @@ describe('the replica', () => {
     replica.close()
   })
 
-  it('never has a hash of a password in it', async () => {
+  it('never contains a password hash', async () => {
     const connection = cluster.connection()
     const value = {
       username: 'mira',
@@ -181,7 +181,7 @@ const saleBy = (terminalId: string) =>
     priceType: 'adult',
   })
 
-/** One change of the kind that selling and editing make. */
+/** Makes one random change of the kind that sales and edits make. */
 async function scribble(connection: Connection, random: () => number): Promise<void> {
   const slot = Math.floor(random() * 200)
   const dice = random()

@@ -50,7 +50,7 @@ it('finds an umlaut that is typed as two letters, and two letters that are typed
   expect(find({ text: '?' })).toEqual([])
 })
 
-describe('the search for events', () => {
+describe('the event search', () => {
   const suites = event('e1', { name: 'Winter Suites', start: '2026-12-03T19:00:00Z' })
   const film = event('e2', {
     name: 'The Winter Journey',
@@ -64,13 +64,13 @@ describe('the search for events', () => {
     start: '2026-12-02T19:00:00Z',
   })
 
-  it('finds the beginnings of words, a name before a description', () => {
+  it('matches word prefixes, ranking names above descriptions', () => {
     const found = searching(talk, suites, film).find({ text: 'wint' })
     expect(found).toHaveLength(3)
     expect(found.at(-1)).toBe('e3')
   })
 
-  it('says in which words an event was found, where its name does not show them', () => {
+  it('returns the matching words if they are not in the event’s name', () => {
     const { why } = searching(
       event('e1', {
         name: 'Amara Diallo',
@@ -83,17 +83,17 @@ describe('the search for events', () => {
     expect(why('')).toEqual({})
   })
 
-  it('wants every word', () => {
+  it('requires every word to match', () => {
     expect(searching(suites, film).find({ text: 'winter jour' })).toEqual(['e2'])
   })
 
-  it('filters by type and place whatever their case, alone and with text', () => {
+  it('filters by type and place case-insensitively, with or without text', () => {
     const { find } = searching(suites, film, talk)
     expect(find({ type: 'film' })).toEqual(['e2'])
     expect(find({ text: 'winter', location: 'great hall' })).toEqual(['e1', 'e3'])
   })
 
-  it('lists by start when there is no text, and leaves out what is sold out when asked', () => {
+  it('sorts by start time when there is no text, and omits sold-out events on request', () => {
     const { find } = searching(suites, film, talk)
     expect(find({})).toEqual(['e2', 'e3', 'e1'])
     expect(find({ withTicketsLeft: true }, () => 0)).toEqual([])

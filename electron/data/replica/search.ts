@@ -17,8 +17,8 @@ export interface EventQuery {
 const shown = new Set(['name', 'type'])
 
 /**
- * Finds events by the beginnings of words. The index lives here and not in the cluster, so an edited event is simply
- * indexed again. It has no event that was shelved when the till started.
+ * Finds events by word prefix. The index is local rather than in the cluster, so an edited event is simply re-indexed. It
+ * excludes events that were shelved when the till started.
  */
 export function createEventSearch() {
   const index = new MiniSearch<{ id: string } & Record<string, string>>({
@@ -37,7 +37,7 @@ export function createEventSearch() {
       queries: typedWords(text).map(queries => ({ combineWith: 'OR', queries })),
     })
   return {
-    /** Indexes the event as it is now, or forgets it when it is gone. */
+    /** Re-indexes the event, or removes it from the index if it was deleted. */
     update(eventId: string, inventory: EventInventory | undefined): void {
       if (index.has(eventId)) index.discard(eventId)
       const event = inventory?.event?.value
@@ -63,14 +63,17 @@ export function createEventSearch() {
         }),
       )
     },
-    /** Ids, best match first and namesakes by start; without text, by start. `left` tells how many tickets of an event are left. */
+    /**
+     * Returns ids, best match first, with events of the same name sorted by start time. Without text, all are sorted by
+     * start time. `left` returns the number of tickets left for an event.
+     */
     find(state: ReplicaState, query: EventQuery, left: (eventId: string) => number, nowMs: number): string[] {
       const starts = (eventId: string) => state.inventories.get(eventId)?.event?.value.start ?? ''
       const byStart = (ids: string[]) => ids.sort((a, b) => (starts(a) + a < starts(b) + b ? -1 : 1))
       const byWords = (text: string) => {
         if (!text.trim())
           return byStart([...state.inventories].flatMap(([id, { unloaded }]) => (unloaded ? [] : id)))
-        // The index scores the dates of a run differently once some were edited.
+        // Group by name, because the index scores the dates of a run differently once some have been edited.
         const runs = new Map<string | undefined, string[]>()
         for (const { id } of search(text)) {
           const name = state.inventories.get(id)?.event?.value.name
@@ -84,7 +87,7 @@ export function createEventSearch() {
         const event = state.inventories.get(eventId)?.event?.value
         return event && isListed(event, nowMs) && days?.isOn(event)
       }
-      // "Sun" may begin a name as well as a Sunday.
+      // "Sun" may be the start of a name as well as short for Sunday.
       const candidates = new Set([...byWords(query.text), ...(days ? byWords(days.rest).filter(isOn) : [])])
       const same = (a: string | undefined, b: string) =>
         a !== undefined && a.toLowerCase() === b.toLowerCase()

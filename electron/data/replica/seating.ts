@@ -17,11 +17,11 @@ export function planOf(state: ReplicaState, event: Pick<Event, 'plan'>): PlanVer
 
 const planStages = new WeakMap<PlanVersion, Stage[]>()
 
-/** The stages that the sections of an event may name: those of its plan, else those of its venue. */
+/** The stages that an event's sections may refer to: those of its plan, or else those of its venue. */
 export function stagesOf(state: ReplicaState, event: Pick<Event, 'plan' | 'venueId'>): readonly Stage[] {
   const plan = planOf(state, event)
   if (!plan) return state.venues.get(event.venueId)?.value.stages ?? []
-  // The best seats are cached for each stage object, so the objects must stay the same.
+  // The best seats are cached per stage object, so the same objects must be reused.
   const stages = planStages.get(plan) ?? stagesAmong(plan.fixtures)
   planStages.set(plan, stages)
   return stages

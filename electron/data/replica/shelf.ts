@@ -3,13 +3,16 @@ import { keyspace } from '../keyspace'
 import type { ReplicaState } from './state'
 import { settingOf } from './venue-settings'
 
-/** What `config:shelf` says. docs/internals/cluster.md explains it. */
+/** The value of `config:shelf`. See docs/internals/cluster.md. */
 export type ArchiveBoundary = Pick<ReturnType<typeof keyspace.config.shelf.read>, 'before' | 'except' | 'users'>
 
-/** The kinds of key that a till reads of a shelved event only when it is opened. Their keys begin with the event's id. */
+/** The kinds of key that a till reads only when a shelved event is opened. Their keys begin with the event's id. */
 export const shelvedKinds = [keyspace.claim, keyspace.lent]
 
-/** @returns whether an event is shelved. One that is listed at `nowMs` never is, whatever another till's clock has said. */
+/**
+ * @returns a test for whether an event is shelved. An event that is listed at `nowMs` is never shelved, regardless of
+ * other tills' clocks.
+ */
 export function shelvedBy(shelf: ArchiveBoundary | undefined, nowMs: number): (event: Event | undefined) => boolean {
   if (!shelf) return () => false
   const beforeMs = Math.min(nowMs, Date.parse(shelf.before))
@@ -26,7 +29,10 @@ export function eventOfPlace(key: string): string | undefined {
   return isPlace ? key.slice(start, key.indexOf(':', start)) : undefined
 }
 
-/** The events whose places the till has. Work that repeats looks at these, so that it does not grow with the years. */
+/**
+ * The events whose places the till has loaded. Background jobs only look at these, so that their cost does not grow over
+ * the years.
+ */
 export function loadedEvents({ inventories }: Pick<ReplicaState, 'inventories'>): Event[] {
   const events: Event[] = []
   for (const { event, unloaded } of inventories.values()) if (event && !unloaded) events.push(event.value)

@@ -3,7 +3,7 @@ import { rivalsIn } from '#shared/selling/rivals'
 import { packedText, stateOf } from './packed-claims'
 import type { AreaState } from './state'
 
-/* What screens show of an area's slots: the claims, and what the section adds to them. */
+/* An area's slots as shown on screen, combining the claims with the section's layout. */
 
 /** The rivals of a slot; most have none. */
 export const rivalSlots = ({ section }: AreaState, slot: number): readonly number[] =>
@@ -18,7 +18,7 @@ export function shownState(kept: AreaState, slot: number): SlotState {
   return isSpare(kept, slot) ? slotState.spare : own
 }
 
-/** One character for each of the area's `capacity` slots: what a feed sends. */
+/** Encodes the area's `capacity` slots as one character each, for sending in a feed. */
 export function shownText(kept: AreaState, capacity: number): string {
   const { claims, section } = kept
   const text = packedText(claims, capacity)
@@ -33,8 +33,8 @@ export function shownText(kept: AreaState, capacity: number): string {
 }
 
 /**
- * How many fewer places are left than the area's places less its claims. A wheelchair place that stands instead of two
- * seats has one claim, and uses up both.
+ * The number of places that are unavailable beyond those claimed. A wheelchair place that replaces two seats has one
+ * claim, but uses up both seats.
  */
 export function lostToRivals(kept: AreaState): number {
   let lost = 0

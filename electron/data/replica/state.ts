@@ -18,7 +18,7 @@ import type {
 } from '../keyspace'
 import type { PackedClaims } from './packed-claims'
 
-/** A value and the revision that wrote it: what a transaction compares. */
+/** A value and the revision that wrote it, for use in a transaction's compares. */
 export interface Versioned<T> {
   value: T
   modRevision: number
@@ -26,13 +26,16 @@ export interface Versioned<T> {
 
 export interface AreaState {
   area: Versioned<Area> | undefined
-  /** @throws Error for an event that is `unloaded`: its places must not pass for free ones */
+  /** @throws Error for an `unloaded` event, so that its places are not mistaken for available ones */
   readonly claims: PackedClaims
   /** The section that a seated area sells. */
   section?: Section | undefined
 }
 
-/** One event with all that is sold for it. `event` may be missing while its areas or claims are already there. */
+/**
+ * One event with its areas, ticket types and claims. `event` may still be missing when its areas or claims have already
+ * arrived.
+ */
 export interface EventInventory {
   event: Versioned<Event> | undefined
   areas: Map<string, AreaState>
@@ -41,13 +44,13 @@ export interface EventInventory {
   unloaded?: boolean
 }
 
-/** A block that frees itself at `releaseAt` (instant). */
+/** A block that is released automatically at `releaseAt` (an instant). */
 export interface TimedBlock {
   releaseAt: string
   modRevision: number
 }
 
-/** A reservation that ends at `until` (instant). */
+/** A reservation that expires at `until` (an instant). */
 export interface Reservation {
   until: string
   modRevision: number
@@ -65,7 +68,7 @@ export interface ReplicaState {
   plans: Map<string, Versioned<PlanVersion>>
   /** Staff, without their hashes. Customers are looked up one at a time. */
   staff: Map<string, UserSummary>
-  /** The customers whom a till of 0.10.0 has merged or split, and whose details have not followed yet. */
+  /** Customers that a 0.10.0 till has merged or split, and whose details have not been moved yet. */
   unfinishedMerges: Set<string>
   /** The few customers who are promoters, by username. */
   organisers: Map<string, UserSummary & { presenter: string }>
@@ -75,13 +78,13 @@ export interface ReplicaState {
   pins: Map<string, string>
   /** By key. */
   baskets: Map<string, Versioned<StoredBasket>>
-  /** Who moved or freed a basket since this terminal started to watch, by the basket's key. */
+  /** Who moved or released each basket since this terminal started watching, by the basket's key. */
   basketEnds: Map<string, BasketEndDetail>
-  /** Blocks that free themselves, by the claim's key. */
+  /** Blocks that are released automatically, by the claim's key. */
   timedBlocks: Map<string, TimedBlock>
   /** The blocks that baskets and orders have taken their places from, by the claim's key. */
   lent: Map<string, Versioned<LentBlock>>
-  /** Those of these places whose claim has gone. They show as blocked before their block is written again. */
+  /** The lent places whose claim has been deleted. They are shown as blocked even before their block is written back. */
   returning: Map<string, Place>
   /**
    * Orders with reserved places, by key. The value is undefined if only the order's claims are known, or if the order
@@ -95,20 +98,20 @@ export interface ReplicaState {
     string,
     Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level' | 'notifies'>
   >
-  /** What is kept of every terminal that was ever enrolled, by its id. */
+  /** The stored record of every terminal that was ever enrolled, by id. */
   terminals: Map<string, StoredTerminal>
   /** By key. */
   drawers: Map<string, Drawer>
-  /** What tills sold and a restored cluster has forgotten, by key. */
+  /** Sales that a restored cluster has lost, by key. */
   lostSales: Map<string, StoredLostSale>
-  /** What the kiosks are selling or printing, or have left to the counter, by order id. */
+  /** Orders that the kiosks are selling or printing, or have passed to the counter, by order id. */
   pickups: Map<string, KioskCollection>
-  /** The kinds that are kept as they are stored: by the kind's name, then by key. */
+  /** Values that are kept in their stored form, by kind name and then by key. */
   kept: Map<string, Map<string, unknown>>
   unreadable: Map<string, UnreadableValue>
 }
 
-/** All values of a kind that is `kept`, and has no field of its own in the state, by key. */
+/** All values of a `kept` kind that has no field of its own in the state, by key. */
 export const keptOf = <Value>(
   state: Pick<ReplicaState, 'kept'>,
   kind: { name: string; read(kv: never): Value },
@@ -144,17 +147,17 @@ export function emptyState(): ReplicaState {
   }
 }
 
-/** What one batch of changes touched, so that feeds send that and nothing else. */
+/** What one batch of changes affected, so that feeds send only those parts. */
 export interface Touched {
-  /** The picture is new: anything may have changed, including keys that the replica does not keep. */
+  /** A new snapshot was loaded, so anything may have changed, including keys that the replica does not keep. */
   anew: boolean
   /** The names of the kinds of key that changed. */
   kinds: Set<string>
-  /** Events whose row in the list is different now. */
+  /** Events whose row in the list has changed. */
   events: Set<string>
   /** Slots by event and area. */
   slots: Map<string, Map<string, Set<number>>>
-  /** Events whose own record, or whose ticket types, were edited. */
+  /** Events whose record or ticket types were edited. */
   edited: Set<string>
   /** Events whose areas or sections changed: their feeds need a new snapshot. */
   rebuilt: Set<string>
@@ -171,16 +174,16 @@ export interface Touched {
   /** Keys of subscriptions to events. */
   subscriptions: Set<string>
   presences: Set<string>
-  /** Proofs that ask what is shown now, and the lease that their answers hang on. */
+  /** Integrity checks that ask for the current state, with the lease to attach each answer to. */
   integrityChecks: Map<string, string>
-  /** Questions for this till's log, and the leases that their answers hang on. */
+  /** Queries for this till's log, with the lease to attach each answer to. */
   logQuestions: { question: LogQuestion; leaseId: string }[]
   /** Whether the data that a page gets before sign-in changed: people, venue, settings, terminals. */
   welcome: boolean
   /** Whether a hall, or a version of one of its layouts, changed. */
   halls: boolean
   drawers: boolean
-  /** Whether what a restore has lost, or brought back, changed. */
+  /** Whether the data lost or recovered in a restore changed. */
   lostSales: boolean
   unreadable: boolean
 }
@@ -210,5 +213,8 @@ export function nothingTouched(): Touched {
   }
 }
 
-/** The `detail` of the audit record of a moved or freed basket. `terminalId`: the till that has it now, or freed it. */
+/**
+ * The `detail` of the audit record for a moved or released basket. `terminalId` is the till that now has it, or that
+ * released it.
+ */
 export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }

@@ -5,7 +5,7 @@ import { areaOf, forgetAreaWhenEmpty } from './inventories'
 import { setSlot, stateOf } from './packed-claims'
 import type { ReplicaState, Versioned } from './state'
 
-/** Shows a place that has no claim under `key`: as free, unless it was taken from a block. */
+/** Shows a place with no claim under `key` as available, unless it was taken from a block. */
 export function showUnclaimed(state: ReplicaState, key: string, place: Place): void {
   const { eventId, areaId, slot } = place
   const block = state.lent.get(key)?.value
@@ -15,7 +15,7 @@ export function showUnclaimed(state: ReplicaState, key: string, place: Place): v
   forgetAreaWhenEmpty(state, eventId, areaId)
 }
 
-/** Notes or forgets the block that a place was taken from. It may come before or after the place's claim. */
+/** Records or removes the block that a place was taken from. The block may arrive before or after the place's claim. */
 export function noteLent(state: ReplicaState, place: Place, block: Versioned<LentBlock> | undefined): void {
   const key = claimKey(place)
   if (block) state.lent.set(key, block)

@@ -8,11 +8,11 @@ import type { ReplicaState } from './state'
 type Config = typeof keyspace.config
 type ReplicaSettings = Pick<ReplicaState, 'settings'>
 
-/** A setting as this terminal shows it; undefined where it is absent or unreadable. */
+/** A setting from this terminal's replica, or undefined if it is absent or unreadable. */
 export const settingOf = <Name extends keyof Config>({ settings }: ReplicaSettings, name: Name) =>
   settings.get(keyspace.config[name].key()) as ReturnType<Config[Name]['read']> | undefined
 
-/** The tax and the fee that the venue and its productions put on tickets. */
+/** The tax and fee that the venue and its productions apply to tickets. */
 export function venueCharges(state: ReplicaSettings): Charges {
   const { tax, fee, roundsEuro } = settingOf(state, 'selling') ?? {}
   const { productions } = settingOf(state, 'charges') ?? {}
@@ -34,7 +34,7 @@ export const holdRulesOf = (state: ReplicaSettings): HoldRules => settingOf(stat
 export const audienceRulesOf = (state: ReplicaSettings): KioskRules =>
   settingOf(state, 'audience') ?? usualAudienceRules
 
-/** The currency of new events and shifts: the one in the settings, else that of an event. */
+/** The currency of new events and shifts. It comes from the settings, falling back to that of an existing event. */
 export function venueCurrency(state: Pick<ReplicaState, 'settings' | 'inventories'>): string {
   const set = settingOf(state, 'venue')?.currency
   if (set) return set
@@ -43,7 +43,7 @@ export function venueCurrency(state: Pick<ReplicaState, 'settings' | 'inventorie
 }
 
 /**
- * A link to the kiosk that works outside the venue. Undefined where the venue has named no public address.
+ * A link to the kiosk that works outside the venue, or undefined if no public address is set.
  * @param path begins with a slash
  */
 export function publicLink(state: ReplicaSettings, path: string): string | undefined {

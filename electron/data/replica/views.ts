@@ -10,7 +10,7 @@ import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
 import type { EventInventory, ReplicaState, Touched } from './state'
 import { settingOf } from './venue-settings'
 
-/** The event, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
+/** The event, or undefined if it should not be listed at `nowMs` (draft, archived, long past or unreadable). */
 export function listedEvent(inventory: EventInventory | undefined, nowMs: number): Event | undefined {
   const event = inventory?.event?.value
   if (!event || inventory.unloaded || event.status === 'draft' || event.status === 'archived')
@@ -27,7 +27,7 @@ export function summarise(inventory: EventInventory | undefined, nowMs: number):
 export function eventRow(inventory: EventInventory | undefined): EventSummary | undefined {
   const event = inventory?.event?.value
   if (!inventory || !event) return undefined
-  // This runs for every sale, so the fields are written out: spreads would take a hundred times as long.
+  // This runs for every sale, so the fields are listed explicitly. Spreads would take a hundred times as long.
   const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
   const { capacity, sold, reserved, held, blocked, unsellable } = occupancy(inventory)
   const fromMinor = lowestFullMinor(sortedTypes(inventory)) || undefined
@@ -57,7 +57,7 @@ export function eventRow(inventory: EventInventory | undefined): EventSummary | 
   }
 }
 
-/** How many places an event has. It need not be loaded. */
+/** The number of places in an event. The event need not be loaded. */
 export const capacityOf = (inventory: EventInventory | undefined): number =>
   [...(inventory?.areas.values() ?? [])].reduce(
     (sum, { area }) => sum + (area ? placeCount(area.value) : 0),
@@ -78,7 +78,7 @@ function occupancy(inventory: EventInventory) {
   return total
 }
 
-/** One event's venue with all its seats, or undefined when there is no such event. */
+/** One event's inventory with all its seats, or undefined if there is no such event. */
 export function inventoryView(state: ReplicaState, eventId: string): Inventory | undefined {
   const inventory = state.inventories.get(eventId)
   const event = inventory?.event?.value
@@ -115,7 +115,7 @@ export function inventoryView(state: ReplicaState, eventId: string): Inventory |
   }
 }
 
-/** The change to send to the screens that show this venue; undefined if `touched` does not affect it. */
+/** The change to send to the screens that show this inventory, or undefined if `touched` does not affect it. */
 export function inventoryChange(
   state: ReplicaState,
   eventId: string,
@@ -145,7 +145,7 @@ export function inventoryChange(
   return change
 }
 
-/** The venue this cluster sells for: the one its settings name, or the first there is. */
+/** The venue that this cluster sells for: the one named in the settings, or else the first one. */
 export function venueOf(state: ReplicaState): Venue | undefined {
   const chosen = settingOf(state, 'venue')
   const named = chosen && state.venues.get(chosen.venueId)

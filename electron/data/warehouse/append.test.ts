@@ -17,7 +17,7 @@ async function through(column: WarehouseColumn, values: readonly unknown[], sele
   return (await writer.runAndReadAll(`SELECT ${select} FROM rows ORDER BY rowid`)).getRows().flat()
 }
 
-it('keeps texts of every length and script, repeated or not, across chunks', async () => {
+it('preserves strings of any length and script, repeated or not, across chunks', async () => {
   const kinds = [
     '',
     'a',
@@ -31,12 +31,12 @@ it('keeps texts of every length and script, repeated or not, across chunks', asy
   ]
   const values = Array.from({ length: 5_000 }, (_, n) => kinds[Math.floor(n / 3) % kinds.length])
   expect(await through(text, values)).toEqual(values)
-  // DuckDB compares short texts by their bytes in memory, so stray bytes would make equal ones differ.
+  // DuckDB compares short strings by their bytes in memory, so stray bytes would make equal strings differ.
   const isShort = "own IN ('a', 'Zoë')"
   expect(await through(text, values, isShort)).toEqual(values.map(value => value === 'a' || value === 'Zoë'))
 })
 
-it('keeps numbers of either sign beyond 32 bits, days and instants', async () => {
+it('preserves positive and negative numbers beyond 32 bits, days and instants', async () => {
   const amounts = [0, -1, 2 ** 31, -(2 ** 32) - 5, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER]
   expect(await through(minor, amounts)).toEqual(amounts.map(String))
   expect(await through(count, [-(2 ** 31), 7])).toEqual(['-2147483648', '7'])
@@ -47,7 +47,7 @@ it('keeps numbers of either sign beyond 32 bits, days and instants', async () =>
   ])
 })
 
-it('makes a missing value NULL where that is allowed, and zero elsewhere', async () => {
+it('stores a missing value as NULL if allowed, and as zero otherwise', async () => {
   const values = Array.from({ length: 130 }, (_, n) => (n % 3 === 0 ? undefined : `a long text, number ${n}`))
   expect(await through(optional(text), values)).toEqual(values.map(value => value ?? null))
   expect(await through(text, [undefined])).toEqual([''])
@@ -55,7 +55,7 @@ it('makes a missing value NULL where that is allowed, and zero elsewhere', async
   expect(await through(optional(minor), [0, undefined])).toEqual(['0', null])
 })
 
-it('refuses a number that its column cannot hold', async () => {
+it('rejects a number that its column cannot hold', async () => {
   await expect(through(minor, [12.5])).rejects.toThrow('12.5 is no integer')
   await expect(through(count, [2 ** 31])).rejects.toThrow('no integer of 32 bits')
   await expect(through(instant, [Number.NaN])).rejects.toThrow('NaN is no integer')

@@ -1,6 +1,6 @@
 /**
- * Hands rows to DuckDB as whole columns, in the memory layout of its C API ("Vectors" in DuckDB's documentation). Its client's
- * own vectors make an object, or a native call, for each value, which takes twice as long.
+ * Passes rows to DuckDB as whole columns, in the memory layout of its C API ("Vectors" in DuckDB's documentation). The
+ * client library's vectors create an object or make a native call for each value, which takes twice as long.
  */
 import {
   BIGINT,
@@ -21,7 +21,7 @@ export type WarehouseRow = Readonly<Record<string, unknown>>
 /** DuckDB's own chunk size. */
 const chunkRows = 2_048
 
-/** The bytes of a column. A missing value is all zeros: 0, false, the empty text, or the start of 1970. */
+/** The bytes of a column. A missing value is all zeros, meaning 0, false, the empty string or the start of 1970. */
 type VectorEncoder = (
   values: readonly unknown[],
   vector: Vector,
@@ -48,15 +48,21 @@ const int64s = (factor: number) => (values: readonly unknown[]) => {
   return data
 }
 
-/** A text is four words: its length, and then up to twelve bytes, or their beginning and where DuckDB keeps them. */
+/**
+ * A string takes four words: its length, followed by either up to twelve inline bytes, or a prefix and a pointer to
+ * DuckDB's copy.
+ */
 const textWords = 4
 const inlineBytes = 12
 
-/** DuckDB stores each long text itself. The rows of an order share most texts, so a repeated one is stored only once. */
+/**
+ * DuckDB stores its own copy of each long string. The rows of an order share most strings, so a repeated string is stored
+ * only once.
+ */
 function texts(values: readonly unknown[], vector: Vector) {
   const words = new Int32Array(textWords * values.length)
   const bytes = new Uint8Array(words.buffer)
-  /** For each row, the row under which DuckDB has its text. */
+  /** For each row, the row under which DuckDB has stored its string. */
   const storedAt = new Int32Array(values.length).fill(-1)
   for (let n = 0; n < values.length; n++) {
     const text = (values[n] ?? '') as string
@@ -77,7 +83,7 @@ function texts(values: readonly unknown[], vector: Vector) {
   return words
 }
 
-/** Writes a short text in ASCII. @returns false for any other */
+/** Writes a short ASCII string inline. @returns false for any other string */
 function isInlined(text: string, bytes: Uint8Array, at: number): boolean {
   if (!(text.length <= inlineBytes)) return false
   for (let n = 0; n < text.length; n++) {
@@ -121,7 +127,7 @@ function fill(vector: Vector, { kind, isOptional }: WarehouseColumn, values: rea
   if (isOptional) markMissing(values, vector)
 }
 
-/** A value that an earlier build did not write becomes zero, unless it is optional: one order must not break all reports. */
+/** A value that an earlier build did not write becomes zero unless it is optional, so that one order cannot break all reports. */
 export async function append(
   writer: DuckDBConnection,
   table: Pick<WarehouseTable, 'name' | 'columns'>,

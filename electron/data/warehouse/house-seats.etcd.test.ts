@@ -12,7 +12,7 @@ import { startLoader } from './loader'
 import { readReport } from './reports/read'
 import { openStore, type Store } from './store'
 
-/* How baskets ended. Only a running loader can record that, because etcd forgets baskets. */
+/* Tests the record of how baskets ended. Only a running loader can record this, because etcd does not keep ended baskets. */
 
 const { hall } = smallVenue
 
@@ -55,7 +55,7 @@ async function hold({ selling, seller }: TestTerminal, ...slots: number[]) {
   return sale
 }
 
-/** How baskets ended, with how many tickets, once `loader` has everything. */
+/** How baskets ended and how many tickets they held, once `loader` has caught up. */
 async function abandoned(loader: Awaited<ReturnType<typeof start>>) {
   await caughtUp(keys, loader)
   const filter = { from: '2020-01-01', until: '2999-12-31' }
@@ -63,7 +63,7 @@ async function abandoned(loader: Awaited<ReturnType<typeof start>>) {
   return rows.map(([, step, baskets, tickets]) => [step, baskets, tickets])
 }
 
-it('tells how baskets ended that came to nothing, and remembers it when everything else is read anew', async () => {
+it('records how abandoned baskets ended, and keeps this across a rebuild', async () => {
   const loader = await start()
   const { selling, seller } = till
   const sold = await hold(till, 0)
@@ -92,7 +92,7 @@ it('tells how baskets ended that came to nothing, and remembers it when everythi
   await anew.close()
 })
 
-it('counts a basket that was put aside and recalled only by how it ended at last', async () => {
+it('counts a parked and recalled basket only by its final outcome', async () => {
   const loader = await start()
   const { selling, seller } = till
   async function recalled(...slots: number[]) {
@@ -109,7 +109,7 @@ it('counts a basket that was put aside and recalled only by how it ended at last
   await loader.close()
 })
 
-it('blames nobody for a basket that a restore has brought back, or has taken away', async () => {
+it('does not count a basket as abandoned if a restore brought it back or removed it', async () => {
   const { selling, seller } = till
   const ofBackup = await hold(till, 0, 1)
   const loader = await start()
@@ -126,7 +126,7 @@ it('blames nobody for a basket that a restore has brought back, or has taken awa
   await anew.close()
 })
 
-it('keeps the ended baskets of a copy that 0.10.0 has made', async () => {
+it('keeps the ended baskets in a copy made by 0.10.0', async () => {
   const loader = await start()
   await till.selling.release((await hold(till, 0)).basketId)
   await caughtUp(keys, loader)

@@ -5,9 +5,9 @@ import { type OwnProcess, startProcess } from '../../platform/processes'
 import { type ObservableState, toldState } from '../replica'
 import type { FromWarehouse, ToWarehouse, WarehouseCalls, WarehousePlan } from './protocol'
 
-/** This terminal's reporting copy. A separate process keeps it, and starts at the first request. */
+/** This terminal's reporting copy. It is maintained by a separate process, which starts on the first request. */
 export interface Warehouse extends WarehouseCalls, ObservableState<WarehouseState> {
-  /** The process, while there is one. */
+  /** The process id, while the process is running. */
   pid(): number | undefined
   /** Call when the cluster's endpoints or credentials have changed. */
   connectAnew(): void
@@ -81,7 +81,7 @@ export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse 
     query: sql => ask('query', sql) as ReturnType<WarehouseCalls['query']>,
     writeSummary: plan => ask('writeSummary', plan) as ReturnType<WarehouseCalls['writeSummary']>,
     async close() {
-      // The process may be killed in a long query. Its file survives that.
+      // The process may be killed during a long query, which does not damage its file.
       await child?.end()
       forget()
     },

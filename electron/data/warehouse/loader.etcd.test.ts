@@ -72,7 +72,7 @@ const block = (slot: number) =>
     reason: 'The Evening Post',
   })
 
-it('row 28: the warehouse is after every change what a new reading of the cluster says', async () => {
+it('row 28: the warehouse matches a fresh read of the cluster after every change', async () => {
   const before = await sell(0, 1)
   await block(9)
   await using live = await start()
@@ -93,7 +93,7 @@ it('row 28: the warehouse is after every change what a new reading of the cluste
   expect(content).toMatchObject({ orders: { length: 3 }, tickets: { length: 8 }, blocks: { length: 2 } })
 })
 
-it('goes on from its last revision after a restart, and reads nothing anew', async () => {
+it('resumes from its last revision after a restart, without rebuilding', async () => {
   const file = join(folder, 'warehouse.duckdb')
   const order = await sell(0)
   {
@@ -108,7 +108,7 @@ it('goes on from its last revision after a restart, and reads nothing anew', asy
   expect(second.states.map(({ phase }) => phase)).not.toContain('rebuilding')
 })
 
-it('can be read at once in a process that has just started, also if nothing was sold meanwhile', async () => {
+it('can be read immediately after the process starts, even if nothing was sold in between', async () => {
   const file = join(folder, 'warehouse.duckdb')
   {
     await using first = await start(file)
@@ -122,7 +122,7 @@ it('can be read at once in a process that has just started, also if nothing was 
   young.mockRestore()
 })
 
-it('reads everything anew when the cluster has forgotten what came since', async () => {
+it('rebuilds if the cluster no longer has the changes since its last revision', async () => {
   const file = join(folder, 'warehouse.duckdb')
   {
     await using first = await start(file)
@@ -138,11 +138,11 @@ it('reads everything anew when the cluster has forgotten what came since', async
   expect(second.states.map(({ phase }) => phase)).toContain('rebuilding')
 })
 
-it('leaves no draft behind when a purge fails, and tries again only after an hour', async () => {
+it('leaves no draft behind when a purge fails, and waits an hour before retrying', async () => {
   const file = await openStoreFile(join(folder, 'warehouse.duckdb'))
   onTestFinished(file.close)
   await file.askForPurge()
-  // Without its mark, the copy fails after the draft was written.
+  // Without its marker table, the copy fails after the draft has been written.
   await file.writer.run('DROP TABLE to_purge')
   await expect(file.purge(0)).rejects.toThrow('to_purge')
   expect(await readdir(folder)).toEqual(['warehouse.duckdb'])

@@ -8,7 +8,10 @@ import type { AnyTable } from './schema/tables'
 import type { WarehousePosition, Replacement, Store } from './store'
 import { withBlocks } from './with-blocks'
 
-/** How far the warehouse is. `rebuilding`: everything is read anew, `done` of about `total` records so far. */
+/**
+ * The warehouse's progress. `rebuilding` means that everything is being reloaded, with `done` of about `total` records so
+ * far.
+ */
 export type LoaderState =
   | { phase: 'rebuilding'; done: number; total: number }
   | { phase: 'live'; revision: number }
@@ -31,18 +34,21 @@ export interface Loader {
   close(): Promise<void>
 }
 
-/** Changes are batched: a write's overhead equals a hundred orders, and nobody reads figures faster than this. */
+/**
+ * Changes are batched, because a write's overhead equals that of a hundred orders, and users do not need fresher figures
+ * than this.
+ */
 const betweenWritesMs = 500
-/** How often the position is stored in a quiet venue, so that a restart has little to catch up with. */
+/** How often the position is saved while the venue is idle, so that a restart has little to catch up on. */
 const quietPositionMs = 10_000
-/** These are many, and few of them have rows. A rebuild reads them last, and only where they may have any. */
+/** There are many of these keys, and few produce rows. A rebuild reads them last, and only those that might produce any. */
 const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
 
 const erasedKey = keyspace.config.erased.key()
 
 /** The latest state of one key. */
 interface Latest {
-  /** Undefined for a deleted key, unless its rows outlive it: then its last value. */
+  /** For a deleted key, this is undefined unless its rows outlive it, in which case it is the last value. */
   value: string | undefined
   isGone?: boolean
   /** The store has no earlier rows for this key. */
@@ -50,8 +56,8 @@ interface Latest {
 }
 
 /**
- * Keeps `store` in step with the cluster. From the store's position on, changes are written in revision order, in one
- * transaction with their revision, so that a crash neither loses a change nor counts it twice.
+ * Keeps `store` in sync with the cluster. Starting from the store's position, changes are written in revision order, in
+ * the same transaction as their revision, so that a crash neither loses a change nor counts it twice.
  */
 export async function startLoader(options: LoaderOptions): Promise<Loader> {
   const { connection, store, momentOf, log, onState } = options
@@ -62,10 +68,10 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
   let writtenAt = Number.NEGATIVE_INFINITY
   let timer: ReturnType<typeof setTimeout> | undefined
   let isOver = false
-  /** Somebody was erased among the pending changes, or before a rebuild. */
+  /** Whether a customer was erased in the pending changes, or before a rebuild. */
   let hasErasure = false
 
-  /** One write after another; after one that failed there are no more. */
+  /** Writes run one at a time, and stop after the first failure. */
   let turn: Promise<void> = Promise.resolve()
   const inTurn = (work: () => Promise<void>): Promise<void> => {
     turn = turn.then(async () => {
@@ -122,7 +128,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
     after,
     prefix: '',
     onState: () => {},
-    // Only the watch tells of baskets. Those in a restored backup may have been sold long ago.
+    // Baskets are only taken from the watch, because those in a restored backup may have been sold long ago.
     snapshotPrefixes: [...tellings.values()]
       .filter(telling => !staysWhenOver(telling))
       .map(({ kind }) => kind.prefix())
@@ -213,7 +219,10 @@ async function countOf(connection: Connection): Promise<number> {
   return count
 }
 
-/** The audit trail, if the venue has gift cards, or has imported some and taken them back: it says when a manager issued one. */
+/**
+ * Includes the audit trail if the venue has gift cards, or has undone an import of some. The trail records when a manager
+ * issued a card.
+ */
 async function withGifts(connection: Connection, revision: number): Promise<string[]> {
   for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
     const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })
@@ -254,7 +263,7 @@ function replacementsOf(
       for (const [table, rows] of telling.rows(read, momentOf, own))
         of(table).rows.push(...(rows as Record<string, unknown>[]))
     } catch (error) {
-      // Unreadable values are reported to the admin. Skip this one, so that the reports still work.
+      // Unreadable values are reported to the admin. Skip this one so that the reports still work.
       log.warn(
         { 'event.action': 'warehouse-skipped', 'etcd.key': key, err: error },
         'left an unreadable value out of the reports',

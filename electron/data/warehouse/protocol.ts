@@ -13,14 +13,14 @@ export interface WarehousePlan {
   credentials?: Credentials | undefined
 }
 
-/** A day that is over, to be written as a workbook. */
+/** A finished day, to be written as a workbook. */
 export interface SummaryPlan {
   folder: string
   /** `2026-12-16` */
   day: string
   /** The venue's IANA time zone. */
   timeZone: string
-  /** Which terminal writes it. */
+  /** The terminal that writes it. */
   by: string
   language: Language
 }
@@ -29,15 +29,15 @@ export interface SummaryPlan {
 export interface WarehouseCalls {
   /** Answers each question, all at one revision. */
   read(questions: readonly ReportQuestion[]): Promise<ReportPage[]>
-  /** Throws the copy away and makes it anew. */
+  /** Discards the copy and rebuilds it. */
   rebuild(): Promise<void>
-  /** Answers one SELECT. */
+  /** Runs one SELECT. */
   query(sql: string): Promise<QueryAnswer>
-  /** Writes a summary. @returns what is wrong with its folder, if it was not written */
+  /** Writes a summary. @returns the problem with its folder, if it could not be written */
   writeSummary(plan: SummaryPlan): Promise<SummaryProblem | undefined>
 }
 
-/** From the application: first the plan, then questions. Another plan takes the place of the one before. */
+/** Messages from the application: first the plan, then queries. A new plan replaces the previous one. */
 export type ToWarehouse =
   | { type: 'begin'; plan: WarehousePlan }
   | { type: 'ask'; id: number; call: keyof WarehouseCalls; input?: unknown }

@@ -14,7 +14,7 @@ export interface WarehouseSnapshot extends Omit<VenueCalendar, 'name'> {
   revision: number
 }
 
-/** Runs `work` on a temporary in-memory copy of the cluster's current state. The copy does not change meanwhile. */
+/** Runs `work` on a temporary in-memory copy of the cluster's current state. The copy does not change while `work` runs. */
 export async function withCopyNow<T>(
   connection: Connection,
   log: Log,
@@ -33,7 +33,7 @@ export async function withCopyNow<T>(
   }
 }
 
-/** Reads reports from such a copy. */
+/** Reads reports from a temporary copy of the current state. */
 export async function readNow(
   connection: Connection,
   question: ReportQuestion,
@@ -46,7 +46,7 @@ export async function readNow(
   return page
 }
 
-/** Reduces such a copy from `all` orders to those in `kept`. */
+/** Reduces a temporary copy from `all` orders to those in `kept`. */
 export function keepOnly(
   { store, momentOf }: WarehouseSnapshot,
   all: readonly Order[],

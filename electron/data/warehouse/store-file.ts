@@ -3,20 +3,23 @@ import { rename, rm } from '../../platform/os/file-system'
 
 const settings = { memory_limit: '1GB', threads: '2' }
 
-/** While this table exists, the file may still have the bytes of rows that must be gone for good. */
+/** While this table exists, the file may still contain the bytes of rows that must be erased permanently. */
 const mark = 'to_purge'
 
-/** A purge holds up the reports and needs room for a second file, so one that failed is not tried again sooner. */
+/** The retry delay after a failed purge. It is long because a purge blocks reports and needs space for a second file. */
 const afterFailureMs = 3_600_000
 
-/** DuckDB's file. A deleted row stays in it until its room is used again, so only a copy is certain to lack the row. */
+/**
+ * The DuckDB file. Deleted rows remain in it until their space is reused, so only a fresh copy is guaranteed not to
+ * contain them.
+ */
 export interface StoreFile {
   readonly writer: DuckDBConnection
-  /** Runs `work` on a connection of its own, while the file is not being replaced. */
+  /** Runs `work` on a separate connection, at a time when the file is not being replaced. */
   beside<T>(work: (connection: DuckDBConnection) => Promise<T>): Promise<T>
-  /** Notes in the file that it is to be purged, so that a crash does not forget it. */
+  /** Records the purge request in the file, so that it survives a crash. */
   askForPurge(): Promise<void>
-  /** Replaces the file with a copy of its rows, if that was asked for and has not failed within the last hour. */
+  /** Replaces the file with a copy of its rows, if a purge was requested and none has failed in the last hour. */
   purge(nowMs: number): Promise<void>
   close(): void
 }

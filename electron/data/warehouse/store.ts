@@ -10,13 +10,13 @@ import { append, type WarehouseRow, typeOf } from './append'
 import { type AnyTable, sales, schemaVersion, tables } from './schema/tables'
 import { openStoreFile, type StoreFile } from './store-file'
 
-/** The revision up to which the warehouse has the cluster's changes. */
+/** The last cluster revision applied to the warehouse. */
 export interface WarehousePosition {
   clusterId: string
   revision: number
 }
 
-/** Rows that take the place of all those with the same key. */
+/** Rows that replace all existing rows with the same key. */
 export interface Replacement {
   table: AnyTable
   /** The keys whose rows are deleted. Keys that cannot have rows yet may be omitted. */
@@ -26,13 +26,13 @@ export interface Replacement {
   ended?: readonly string[]
 }
 
-/** The file with the reporting copy. One process has it open. */
+/** The file that holds the reporting copy. Only one process has it open. */
 export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
-  /** Undefined if the store is empty, half built, or made for another schema version or venue time. */
+  /** Undefined if the store is empty or partly built, or was built for a different schema version or business-day rule. */
   position(): Promise<WarehousePosition | undefined>
   /** Empties the store. It has no position until `write` is given one. */
   clear(): Promise<void>
-  /** Writes all or nothing; with the position, if one is given. */
+  /** Writes the rows atomically, together with the position if one is given. */
   write(replacements: readonly Replacement[], position?: WarehousePosition): Promise<void>
   /** Runs `work` on its own connection, which sees a consistent snapshot. */
   read<T>(work: (connection: DuckDBConnection) => Promise<T>): Promise<T>
@@ -40,14 +40,14 @@ export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
 }
 
 /**
- * How long DuckDB's log may grow during a rebuild. Each checkpoint compresses the newest rows of every table again, and with
- * the usual 16 MB that takes half of the time.
+ * The maximum size of DuckDB's log during a rebuild. Each checkpoint recompresses the newest rows of every table, which
+ * takes half of the rebuild time at the default 16 MB.
  */
 const rebuildLog = '256MB'
 
 /**
  * Opens the warehouse in `file`, or in memory for `:memory:`.
- * @param houseTime names the rule for business days; if it changes, as with another time zone, all rows are rebuilt
+ * @param venueTime identifies the business-day rule; if it changes, for example with the time zone, all rows are rebuilt
  */
 export async function openStore(file: string, venueTime: string): Promise<Store> {
   const opened = await openStoreFile(file)
@@ -131,7 +131,10 @@ function creating({ name, columns }: AnyTable): string {
   return `CREATE OR REPLACE TABLE ${name} (${parts.join(', ')})`
 }
 
-/** Adds the optional columns that a table lacks at its end. @returns false if it is missing, or differs otherwise */
+/**
+ * Appends any optional columns missing from the end of a table. @returns false if the table is missing or differs in
+ * another way
+ */
 async function widened(writer: DuckDBConnection, { name, columns }: AnyTable): Promise<boolean> {
   const found = await writer.runAndReadAll(
     'SELECT column_name, data_type FROM duckdb_columns() WHERE table_name = $1 ORDER BY column_index',

@@ -6,11 +6,11 @@ import { keyspace, prefixEnd } from '../keyspace'
 export interface VenueCalendar {
   name: string
   momentOf(at: number): VenueMoment
-  /** The one in its settings. */
+  /** The currency in the venue's settings. */
   currency: string | undefined
 }
 
-/** By the clock of the venue that this cluster sells for; by UTC before it has one. */
+/** Uses the venue's time zone, or UTC if the cluster has no venue yet. */
 export async function venueDays(connection: Connection): Promise<VenueCalendar> {
   const chosen = await connection.get(keyspace.config.venue.key())
   const prefix = keyspace.venue.prefix()

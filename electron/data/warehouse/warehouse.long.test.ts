@@ -17,8 +17,8 @@ import { createWarehouse, type Warehouse } from '.'
 import { openStore } from './store'
 
 /*
- * The reporting copy as a terminal runs it: in a separate process, which may end at any moment. The timeout is long
- * because that process takes seconds to start from source, and has a low priority.
+ * Tests the reporting copy as a terminal runs it, in a separate process that can exit at any moment. The timeout is long
+ * because that process takes seconds to start from source and runs at low priority.
  */
 vi.setConfig({ testTimeout: 150_000 })
 
@@ -62,7 +62,7 @@ const sell = (count: number) =>
     payments: cash(count * adultMinor),
   })
 
-/** What was taken today, as soon as the copy can say it. */
+/** Today's takings, once the reporting copy is able to answer. */
 const taken = async () => {
   const filter = { from: '2020-01-01', until: today }
   const [page] = await warehouse.read([{ names: ['overview'], filter }])
@@ -71,7 +71,7 @@ const taken = async () => {
 const untilTaken = (minor: number) =>
   vi.waitFor(async () => expect(await taken()).toBe(minor), { timeout: 50_000, interval: 100 })
 
-it('tells of a sale soon after it, and goes on when its process was killed at any moment', async () => {
+it('reports a sale promptly, and recovers after its process is killed at any point', async () => {
   await sell(1)
   await untilTaken(adultMinor)
   for (let sold = 2; sold <= 3; sold++) {
@@ -81,7 +81,7 @@ it('tells of a sale soon after it, and goes on when its process was killed at an
   }
 })
 
-it('tells days as the venue does, from the moment it changes them', async () => {
+it('follows the venue’s business-day rule as soon as it changes', async () => {
   const tellDaysIn = (timeZone: string) => {
     const venue = { venueId: 'house', name: 'The House', city: 'Lisbon', capacity: 220, timeZone }
     return keys.txn({
@@ -101,7 +101,7 @@ it('tells days as the venue does, from the moment it changes them', async () => 
   })
 })
 
-it('stops when the disk is full, while selling goes on, and is made anew when there is room', async () => {
+it('stops when the disk is full without affecting sales, and is rebuilt once there is space', async () => {
   await sell(1)
   await untilTaken(adultMinor)
   const limitFiles = (bytes: string) =>
@@ -128,7 +128,7 @@ const unreadable: Record<string, () => Promise<() => void>> = {
   },
 }
 it.each(Object.entries(unreadable))(
-  'cannot read %s, and makes the copy anew when it is told to',
+  'cannot read %s, and rebuilds the copy on request',
   async (_, make) => {
     await warehouse.close()
     const letGo = await make()

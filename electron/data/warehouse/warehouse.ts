@@ -1,6 +1,6 @@
 /**
- * The process that keeps the reporting copy. It is separate, so that neither a heavy report nor a broken file affects
- * selling. It ends with the application.
+ * The process that maintains the reporting copy. It is separate so that neither a heavy report nor a corrupt file affects
+ * selling. It exits with the application.
  */
 import { isRefusal } from '#shared/contract/refusals'
 import type { WarehouseState } from '#shared/reports/contract'

@@ -4,16 +4,16 @@ import type { Store } from './store'
 
 const countsAtOnce = 8
 
-/** How many places of each event have a claim, as its orders say. */
+/** The number of claimed places in each event, according to its orders. */
 const claimedByOrders = `
   SELECT event_id, coalesce(sold, 0) + coalesce(kept, 0) FROM events
     LEFT JOIN (SELECT event_id, sum(quantity) AS sold FROM tickets GROUP BY event_id) USING (event_id)
     LEFT JOIN (SELECT event_id, count(*) AS kept FROM reservations GROUP BY event_id) USING (event_id)`
 
 /**
- * The claim prefixes that may contain blocks: those of events with more claims than their orders explain. Reading all
- * claims, most of which the orders already cover, would make a rebuild take half as long again.
- * @param store has every order of this revision
+ * The claim prefixes that may contain blocks, namely those of events with more claims than their orders account for.
+ * Reading all claims, most of which the orders already cover, would make a rebuild 50 % slower.
+ * @param store must contain every order at this revision
  */
 export async function withBlocks(store: Store, connection: Connection, revision: number): Promise<string[]> {
   const found = await store.read(reader => reader.runAndReadAll(claimedByOrders))

@@ -9,11 +9,11 @@ import { mkdir } from '../../platform/os/file-system'
 import type { Flags } from '../launch/flags'
 import { type Browser, findBrowser } from './find-browser'
 
-/** A browser's process that shows the application, or that has handed the window to a browser that was there already. */
+/** A browser process that shows the application, or that has passed the window to an already running browser. */
 export interface AppWindow {
-  /** Resolves with whether the process has failed. */
+  /** Resolves to true if the process failed. */
   ended: Promise<boolean>
-  /** False for a tab of the default browser, whose end we cannot see. */
+  /** False for a tab in the default browser, because we cannot detect when it closes. */
   isOwn: boolean
 }
 
@@ -23,9 +23,9 @@ export type Showing = Pick<Flags, 'dataDir' | 'window'>
 export type NoWindowReason = 'noDisplay' | 'noBrowser' | 'browserFailed'
 
 /**
- * Opens the application in a window of its own, with a browser profile of its own, so that no extension and no
- * history of the person's browser is near the till. The window is closed when `closing` aborts. Without a Chromium,
- * the default browser shows the page.
+ * Opens the application in its own window with a dedicated browser profile, which isolates the till from the user's
+ * extensions and history. The window closes when `closing` aborts. Falls back to the default browser if Chromium is not
+ * installed.
  */
 export async function openAppWindow(
   { dataDir, window: isKiosk }: Showing,
@@ -53,8 +53,8 @@ async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindowR
 }
 
 /**
- * A page that leads to `address`. Whoever is logged in on this computer may see a command line, but only the owner
- * may read this file: so the token is not told.
+ * Writes a page that redirects to `address`. This keeps the token off the command line, which any local user can see;
+ * only the owner can read the file.
  */
 async function openingPage(profile: string, address: string): Promise<string> {
   await mkdir(profile, { recursive: true, mode: 0o700 })
@@ -77,7 +77,7 @@ function browserArguments(url: string, profile: string, isKiosk: boolean): strin
     `--user-data-dir=${profile}`,
     // Ties the window to its menu entry and icon.
     `--class=${programName}`,
-    // A Chromium without its language packs would tell the page that this computer speaks English.
+    // Without its language packs, Chromium would report the computer's language as English.
     `--accept-lang=${Intl.DateTimeFormat().resolvedOptions().locale}`,
     '--disable-features=Translate',
     '--no-first-run',
@@ -85,11 +85,11 @@ function browserArguments(url: string, profile: string, isKiosk: boolean): strin
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',
-    // In a foyer, no gesture may zoom the page or lead away from it.
+    // On a foyer kiosk, gestures must not zoom the page or navigate away from it.
     ...(isKiosk
       ? ['--kiosk', '--disable-pinch', '--overscroll-history-navigation=0']
       : ['--window-size=1440,900']),
-    // Chromium refuses to run as root with its sandbox, and would show a warning without the second flag.
+    // Chromium refuses to run as root with the sandbox enabled. The second flag suppresses the resulting warning.
     ...(process.getuid?.() === 0 ? ['--no-sandbox', '--test-type'] : []),
   ]
 }

@@ -58,7 +58,7 @@ const address = () => new URL(host.address)
 const token = () => address().searchParams.get('token') ?? ''
 const origin = () => address().origin
 
-/** One request, with exactly the path and headers given. */
+/** Sends one request with exactly the given path and headers. */
 async function ask(path: string, headers: IncomingHttpHeaders = {}, method = 'GET') {
   const asked = request({ host: '127.0.0.1', port: address().port, path, method, headers })
   asked.end()
@@ -68,7 +68,7 @@ async function ask(path: string, headers: IncomingHttpHeaders = {}, method = 'GE
   return { status: response.statusCode as number, headers: response.headers as IncomingHttpHeaders, body }
 }
 
-/** Opens a socket as a page would; resolves with it, or with the status it was refused with. */
+/** Opens a socket as a page would. Resolves to the socket, or to the HTTP status if it was rejected. */
 async function dial(path = `/rpc?token=${token()}`, options: ClientOptions = { origin: origin() }) {
   const socket = new WebSocket(`ws://127.0.0.1:${address().port}${path}`, options)
   socket.binaryType = 'arraybuffer'
@@ -89,7 +89,7 @@ async function dialed(...options: Parameters<typeof dial>): Promise<WebSocket> {
 }
 
 describe('the browser host', () => {
-  it('serves the page with everything forbidden that it does not need', async () => {
+  it('serves the page with a policy that forbids everything it does not need', async () => {
     const { status, headers, body } = await ask('/?token=whatever')
     expect({ status, body }).toEqual({ status: 200, body: 'the page' })
     expect(headers).toMatchObject({
@@ -114,13 +114,13 @@ describe('the browser host', () => {
     '/index',
     '/rpc',
     '*',
-  ])('has nothing at %s, and forbids as much there', async path => {
+  ])('serves nothing at %s, with the same strict policy', async path => {
     const { status, headers, body } = await ask(path)
     expect({ status, body }).toEqual({ status: 404, body: '' })
     expect(headers['content-security-policy']).toMatch(/^default-src 'none'/)
   })
 
-  it('answers HEAD without a body, and nothing that would change something', async () => {
+  it('answers HEAD without a body, and rejects methods that modify data', async () => {
     expect(await ask('/', {}, 'HEAD')).toMatchObject({
       status: 200,
       body: '',
@@ -130,7 +130,7 @@ describe('the browser host', () => {
       expect(await ask('/', {}, method)).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } })
   })
 
-  it('says nothing of why a file cannot be read', async () => {
+  it('does not reveal why a file cannot be read', async () => {
     expect(await ask('/broken.js')).toMatchObject({ status: 500, body: '' })
     expect(logged).toContain('disk on fire')
   })
@@ -138,7 +138,7 @@ describe('the browser host', () => {
   it.each([
     ['not there', new Map()],
     ['half there', new Map([['/', { ...file(''), read: () => Promise.reject(new Error('no such file')) }]])],
-  ])('says that the page is being replaced while it is %s, and has it asked for again', async (_, files) => {
+  ])('reports that the page is being replaced while it is %s, and asks for a retry', async (_, files) => {
     await host.close()
     host = await start({ files })
     const { status, headers, body } = await ask('/')
@@ -146,7 +146,7 @@ describe('the browser host', () => {
     expect(body).toMatch(/This page reloads in a moment/)
   })
 
-  it('is reached by its own names only', async () => {
+  it('accepts only its own host names', async () => {
     const { port } = address()
     for (const name of [`127.0.0.1:${port}`, `localhost:${port}`])
       expect(await ask('/', { host: name })).toMatchObject({ status: 200 })
@@ -157,7 +157,7 @@ describe('the browser host', () => {
     expect(await ask('/', { origin: origin() })).toMatchObject({ status: 200 })
   })
 
-  it('is not reached by those who do not say what they want', async () => {
+  it('rejects a request without a Host header', async () => {
     const socket = connect(Number(address().port), '127.0.0.1')
     socket.end('GET / HTTP/1.0\r\n\r\n')
     const [answer] = await once(socket, 'data')
@@ -165,7 +165,7 @@ describe('the browser host', () => {
   })
 
   it.runIf(process.platform === 'linux')(
-    'listens on this computer alone (only Linux has a second loopback address)',
+    'listens only on 127.0.0.1 (only Linux has a second loopback address)',
     async () => {
       const socket = connect({ host: '127.0.0.2', port: Number(address().port) })
       const [error] = await once(socket, 'error')
@@ -173,7 +173,7 @@ describe('the browser host', () => {
     },
   )
 
-  it('proves to a page that asks that it has the page’s token, at this port and to this question', async () => {
+  it('proves that it has the page’s token, with a proof bound to the port and the challenge', async () => {
     const proofOf = async (challenge: string, host = address().host) =>
       (await ask('/', { host, 'x-ticketcd-challenge': challenge })).headers['x-ticketcd-proof']
     const proof = createHmac('sha256', token()).update(`${address().host} who are you`).digest('hex')
@@ -183,7 +183,7 @@ describe('the browser host', () => {
     expect((await ask('/')).headers).not.toHaveProperty('x-ticketcd-proof')
   })
 
-  it('names a port that is taken', async () => {
+  it('reports which port is in use', async () => {
     const other = createServer().listen(0, '127.0.0.1')
     await once(other, 'listening')
     const { port } = other.address() as { port: number }
@@ -198,7 +198,7 @@ describe('the browser host', () => {
 })
 
 describe('a connection to the router', () => {
-  it('is for a page of ours that knows the token', async () => {
+  it('is accepted from our own page with the token', async () => {
     const socket = await dialed()
     const client: { greet(name: string): Promise<string> } = createORPCClient(
       new RPCLink({ websocket: socket as never }),
@@ -209,7 +209,7 @@ describe('a connection to the router', () => {
     await eventually(() => expect(openPages).toBe(0))
   })
 
-  it('has a token of 256 bits, drawn anew where none is kept', async () => {
+  it('uses a 256-bit token, generated if none is stored', async () => {
     const other = await start()
     expect(Buffer.from(token(), 'base64url')).toHaveLength(32)
     expect(new URL(other.address).searchParams.get('token')).not.toBe(token())
@@ -226,7 +226,7 @@ describe('a connection to the router', () => {
     expect(logged).toContain('wrong-token')
   })
 
-  it('is refused to another origin, and to none', async () => {
+  it('is refused from a different origin or without an origin', async () => {
     const path = `/rpc?token=${token()}`
     const { port } = address()
     for (const given of [
@@ -240,7 +240,7 @@ describe('a connection to the router', () => {
     expect(logged).not.toContain(token())
   })
 
-  it('is refused under another name, even to an origin that agrees', async () => {
+  it('is refused under a different host name, even if the origin matches', async () => {
     const name = `evil.example:${address().port}`
     expect(await dial(`/rpc?token=${token()}`, { origin: `http://${name}`, headers: { host: name } })).toBe(
       403,
@@ -248,13 +248,13 @@ describe('a connection to the router', () => {
     expect(logged).toContain('wrong-host')
   })
 
-  it('is there at its one address', async () => {
+  it('is available at only one path', async () => {
     expect(await dial(`/?token=${token()}`)).toBe(404)
     expect(await dial(`/rpc/x?token=${token()}`)).toBe(404)
     expect(openPages).toBe(0)
   })
 
-  it('ends over a message of 10 MB, and the host goes on', async () => {
+  it('is closed by a 10 MB message, while the host keeps running', async () => {
     const socket = await dialed()
     socket.send('x'.repeat(10_000_000))
     const [code] = await once(socket, 'close')
@@ -263,7 +263,7 @@ describe('a connection to the router', () => {
     expect(await ask('/')).toMatchObject({ status: 200 })
   })
 
-  it('ends when the page falls silent', async () => {
+  it('is closed when the page stops responding', async () => {
     await host.close()
     // The interval is long enough for a busy machine to answer in time.
     host = await start({ pingEveryMs: 300 })
@@ -275,7 +275,7 @@ describe('a connection to the router', () => {
     expect(alive.readyState).toBe(WebSocket.OPEN)
   })
 
-  it('ends with the host', async () => {
+  it('is closed when the host stops', async () => {
     const socket = await dialed()
     const ended = once(socket, 'close')
     await host.close()
@@ -284,7 +284,7 @@ describe('a connection to the router', () => {
     host = await start()
   })
 
-  it('survives one who hangs up during the refusal', async () => {
+  it('survives a client that disconnects while being rejected', async () => {
     const socket = connect(Number(address().port), '127.0.0.1')
     socket.write('GET /rpc HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n')
     socket.resetAndDestroy()
@@ -293,9 +293,9 @@ describe('a connection to the router', () => {
   })
 })
 
-describe('the count of pages', () => {
-  it('is empty only after a while without any', async () => {
-    // The test says when each wait is over, so a slow reload cannot come too late.
+describe('the page count', () => {
+  it('is empty only after a period with no pages', async () => {
+    // The test controls when each timeout fires, so a slow reload cannot miss it.
     const waits: AbortController[] = []
     using timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => {
       const wait = new AbortController()

@@ -28,17 +28,17 @@ describe('finding a browser', () => {
     ['linux', '/usr/bin/microsoft-edge'],
     ['darwin', '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
     ['darwin', '/home/ada/Applications/Chromium.app/Contents/MacOS/Chromium'],
-  ] as const)('finds the one of %s at %s', (platform, path) => {
+  ] as const)('finds the browser on %s at %s', (platform, path) => {
     expect(findBrowser(machine(platform, [path]))).toEqual({ path })
   })
 
-  it('finds Edge, which every Windows has', () => {
+  it('finds Edge, which ships with Windows', () => {
     const path = 'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe'
     const environment = { PROGRAMFILES: 'C:\\Program Files', 'PROGRAMFILES(X86)': 'C:\\Program Files (x86)' }
     expect(findBrowser(machine('win32', [path], { environment }))).toEqual({ path })
   })
 
-  it('takes the one that was named, or none', () => {
+  it('uses the configured browser, with no fallback', () => {
     const environment = { PATH: '/usr/bin', TICKETCD_BROWSER: '/opt/brave' }
     expect(findBrowser(machine('linux', ['/opt/brave', '/usr/bin/chromium'], { environment }))?.path).toBe(
       '/opt/brave',
@@ -47,7 +47,7 @@ describe('finding a browser', () => {
     expect(findBrowser(machine('linux', []))).toBeUndefined()
   })
 
-  it('knows that a snap writes to a folder of its own only', () => {
+  it('detects that a snap can write only to its own folder', () => {
     const path = '/snap/bin/chromium'
     expect(findBrowser(machine('linux', [path]))).toEqual({
       path,
@@ -55,7 +55,7 @@ describe('finding a browser', () => {
     })
   })
 
-  it('sees a snap behind a link', () => {
+  it('detects a snap behind a symlink', () => {
     const found = findBrowser(machine('linux', ['/usr/bin/chromium'], { realPath: () => '/usr/bin/snap' }))
     expect(found).toHaveProperty('boxedFolder')
   })

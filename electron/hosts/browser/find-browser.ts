@@ -4,24 +4,24 @@ import { posix } from 'node:path'
 import { platform } from '../../platform/os'
 import type { Locations } from '../../platform/os/model'
 
-/** The facts about a machine that the search for a browser needs. Default: this machine. */
+/** The machine details needed to find a browser. Defaults to this machine. */
 export interface Machine {
   locations: Locations
   environment: NodeJS.ProcessEnv
   home: string
   /** Whether there is a program at `path`. */
   isProgram(path: string): boolean
-  /** Where a path leads when every link is followed. */
+  /** Resolves all symlinks in a path. */
   realPath(path: string): string
 }
 
 export interface Browser {
   path: string
-  /** Set for a browser that Ubuntu's snap confines: the only folder that it may write to. */
+  /** For a browser confined by Ubuntu's snap, the only folder it can write to. */
   boxedFolder?: string
 }
 
-/** The first Chromium of any brand on this machine, or the one that `TICKETCD_BROWSER` names. */
+/** Finds the first Chromium-based browser on this machine, or the one set in `TICKETCD_BROWSER`. */
 export function findBrowser(machine: Machine = thisMachine): Browser | undefined {
   const path = candidates(machine).find(machine.isProgram)
   return path === undefined ? undefined : { path, ...boxOf(path, machine) }

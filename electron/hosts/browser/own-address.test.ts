@@ -31,14 +31,14 @@ const startAgain = async (port?: number) => {
 const tokenOf = (address: URL) => address.searchParams.get('token')
 const file = () => join(dataDir, 'browser-host.json')
 
-it('stays the same through every start, and only the owner of the folder can read it', async () => {
+it('stays the same across restarts, and is readable only by the folder’s owner', async () => {
   const first = await start()
   expect((await startAgain()).href).toBe(first.href)
   expect((await startAgain(Number(first.port))).href).toBe(first.href)
   if (process.platform !== 'win32') expect((await stat(file())).mode & 0o077).toBe(0)
 })
 
-it('is another one, with another token, where the port is somebody else’s by now', async () => {
+it('changes, along with the token, if another program has taken the port', async () => {
   const first = await start()
   await hosts.pop()?.close()
   const other = createServer().listen(Number(first.port), '127.0.0.1')
@@ -51,7 +51,7 @@ it('is another one, with another token, where the port is somebody else’s by n
   expect((await start()).href).toBe(second.href)
 })
 
-it('keeps the port that release 0.1.0 had, which kept no token', async () => {
+it('keeps the port from release 0.1.0, which stored no token', async () => {
   const { port } = await start()
   await hosts.pop()?.close()
   await writeFile(file(), JSON.stringify({ v: 1, port: Number(port) }))
@@ -61,7 +61,7 @@ it('keeps the port that release 0.1.0 had, which kept no token', async () => {
   expect((await startAgain()).href).toBe(address.href)
 })
 
-it('is new where the file cannot be read', async () => {
+it('is regenerated if the file cannot be read', async () => {
   await writeFile(file(), '{"v":1,')
   expect(tokenOf(await start())).toHaveLength(43)
 })

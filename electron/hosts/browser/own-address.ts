@@ -4,10 +4,10 @@ import { type BrowserHost, type BrowserHostOptions, PortTaken, startBrowserHost 
 type OwnAddressOptions = Omit<BrowserHostOptions, 'port' | 'token'>
 
 /**
- * Starts the host at the address that this data folder used last. Open pages then find their till again, and the
- * browser keeps the settings that it stores per port, such as the theme.
+ * Starts the host at the address last used by this data folder, so that open pages can reconnect and the browser keeps
+ * its per-port settings, such as the theme.
  *
- * @param port where to listen; 0 for the last port, or for a free one if there is no last port or it is taken
+ * @param port the port to listen on; 0 reuses the last port if possible, and otherwise picks a free one
  * @throws PortTaken
  */
 export async function startAtOwnAddress(

@@ -14,7 +14,7 @@ import { startAtOwnAddress } from './own-address'
 import { print, say, sayAddress, sayOnDesktop } from './say'
 import { forever, showUntilClosed } from './show'
 
-/** The browser host: the application on plain Node, its page in a browser on this computer. @returns the exit status */
+/** The browser host, which runs the application on plain Node and shows its page in a local browser. @returns the exit status */
 export async function runHost(args: readonly string[]): Promise<number> {
   try {
     if (args.includes('--version')) await print(version)

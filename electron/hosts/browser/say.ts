@@ -22,13 +22,13 @@ export async function sayAddress(why: NoWindowReason, address: string): Promise<
   await sayOnDesktop(sentence)
 }
 
-/** Says why the desktop application gives way to the browser. */
+/** Explains why the application is opening in a browser instead of a desktop window. */
 export function sayBrowserOpens(why: string): void {
   say(`The application opens in a browser. ${why}`)
   void sayOnDesktop(coded.start.opensInBrowser())
 }
 
-/** Shows a sentence in a dialog when the application was started from the menu, where nobody sees stderr. */
+/** Shows a message in a dialog if the application was started from the menu, where stderr is not visible. */
 export async function sayOnDesktop(message: Message): Promise<void> {
   if (process.env.TICKETCD_FROM_MENU && platform.session.hasDisplay())
     await platform.session.showError('TickETCD Box Office', inSystemLanguage(message))

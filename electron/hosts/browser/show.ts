@@ -3,12 +3,15 @@ import type { BrowserHost } from '.'
 import { openAppWindow, type Showing } from './app-window'
 import { sayAddress } from './say'
 
-/** How long a page may be away before it counts as closed. Where we do not own the browser, it may only be reloading. */
+/**
+ * How long a page can be disconnected before it is considered closed. In a browser that we do not control, it may just be
+ * reloading.
+ */
 const closedAfterMs = { ownBrowser: 500, otherBrowser: 5_000 }
 
 export const forever = (): Promise<never> => new Promise(() => {})
 
-/** Opens a window, and resolves when the last window is closed and the application may end. */
+/** Opens a window, and resolves when the last window is closed and the application can exit. */
 export async function showUntilClosed(
   how: Showing,
   { address, pages }: BrowserHost,
@@ -22,7 +25,7 @@ export async function showUntilClosed(
     const hasFailed = await window?.ended
     if (hasFailed && pages.seen === before && !closing.aborted)
       return sayAddress('browserFailed', address).then(forever)
-    // A browser that ends without showing a page has handed the window to another process.
+    // A browser that exits without showing a page has handed the window to another process.
     const wasOwn = window?.isOwn && pages.seen > before
     await pages.moreThan(before)
     await pages.gone(wasOwn ? closedAfterMs.ownBrowser : closedAfterMs.otherBrowser)

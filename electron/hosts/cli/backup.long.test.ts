@@ -38,7 +38,7 @@ async function answer(...args: string[]) {
 const backUp = () => answer('backup', file, '--endpoints', venue.cluster.endpoints.join(','))
 const restore = () => answer('restore', file, '--data-dir', dataDir)
 
-it('brings back what was sold until the backup, and what was there before when it is killed', async () => {
+it('restores the sales in the backup, and keeps the previous data if it is killed', async () => {
   await using till = await venue.start()
   for (const slot of [1, 2, 3]) await sell(till, slot)
   const first = await backUp()
@@ -81,7 +81,7 @@ it('brings back what was sold until the backup, and what was there before when i
   ])
 })
 
-it('touches nothing when the file is damaged or none, or the application is running', async () => {
+it('changes nothing if the file is damaged or not a backup, or the application is running', async () => {
   await backUp()
   const whole = readFileSync(file)
   whole.writeUInt8(whole.readUInt8(5_000) ^ 1, 5_000)
@@ -106,7 +106,7 @@ it('touches nothing when the file is damaged or none, or the application is runn
   await claim.folder.release()
 })
 
-it('says that it replaces a file, and which rule a backup breaks', async () => {
+it('reports when it replaces a file, and which rule a backup violates', async () => {
   writeFileSync(file, 'an older one')
   await venue.keys.txn({ compare: [], success: [put('event:torn', '{')] })
   const { status, said, err } = await backUp()
@@ -116,7 +116,7 @@ it('says that it replaces a file, and which rule a backup breaks', async () => {
   expect(err.join('\n')).toMatch(/1 violation of 1 rule:.*event:torn/s)
 })
 
-it('backs a full store up, audits it without asking the terminals, and says that it cannot sell', async () => {
+it('backs up a full store, audits it without querying the terminals, and reports that it cannot sell', async () => {
   await fillUp(venue.cluster)
   const backedUp = await backUp()
   const audited = await answer('audit', '--terminals', '--endpoints', venue.cluster.endpoints.join(','))
@@ -133,7 +133,7 @@ it('backs a full store up, audits it without asking the terminals, and says that
   })
 })
 
-it('says what becomes of an import and of an export on a full store', async () => {
+it('reports the outcome of an import and an export on a full store', async () => {
   const [list, endpoints] = [join(folder, 'customers.csv'), venue.cluster.endpoints.join(',')]
   writeFileSync(list, 'Name,E-mail\nAda Quinn,ada@example.test\n')
   await fillUp(venue.cluster)
@@ -144,7 +144,7 @@ it('says what becomes of an import and of an export on a full store', async () =
   expect(exported).toMatchObject({ status: 1, err: [expect.stringContaining('No file was written')] })
 })
 
-it('restores a stick’s backup only with its key, typed with or without the dashes', async () => {
+it('restores a USB drive backup only with its key, typed with or without dashes', async () => {
   const { said } = await backUp()
   await encryptInto(folder, file, '12345-67890')
   const fromStick = (...key: string[]) => answer('restore', `${file}.age`, '--data-dir', dataDir, ...key)
@@ -157,7 +157,7 @@ it('restores a stick’s backup only with its key, typed with or without the das
   expect(await fromStick('--stick-key', '1234567890')).toMatchObject({ status: 0, said })
 })
 
-it('restores no cluster that somebody else runs', async () => {
+it('refuses to restore an externally managed cluster', async () => {
   const where = ['--endpoints', venue.cluster.endpoints.join(',')]
   expect(await answer('restore', file, ...where)).toMatchObject({ status: 2 })
   expect(await answer('backup')).toMatchObject({ status: 2, err: ['backup takes one FILE.'] })

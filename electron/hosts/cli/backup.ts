@@ -41,7 +41,7 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
         giveWay: givingWay(connection),
         onProgress: progressLines(io, 'Verifying'),
       })
-      // The check writes the file again if the venue has erased somebody, so only now is its size known.
+      // Verification rewrites the file if the venue has erased a customer, so read the size afterwards.
       const { size: bytes } = await stat(path)
       io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB to ${path}.`)
       return reportBackup(invocation, checked, { revision: checked.revision, keys: checked.keys, bytes })

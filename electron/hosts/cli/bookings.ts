@@ -78,7 +78,7 @@ With --json the last line is {"revision","currency","lines":[…]}, with amounts
   },
 }
 
-/** Overwrites nothing: an earlier file may be the only record of what the accountant got. */
+/** Never overwrites, because an earlier file may be the only record of what was sent to the accountant. */
 async function written(folder: string, { name, csv }: { name: string; csv: string }): Promise<string> {
   const path = join(folder, name)
   try {

@@ -3,7 +3,7 @@ import { withCluster } from './cluster-access'
 import { type CliCommand, CommandFailure } from './command'
 import { beginsAgain, progressLines } from './progress'
 
-/** `cli check-figures`: has the report check recompute a venue's reports from its orders. */
+/** `cli check-figures`: runs the report check, which recomputes a venue's reports from its orders. */
 export const checkFiguresCommand: CliCommand = {
   usage: '',
   help: `Uses independent code to recalculate the reports from the orders, and the Z reports and floats from the orders and cash

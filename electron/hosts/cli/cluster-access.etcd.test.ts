@@ -21,8 +21,8 @@ afterEach(() => rm(dataDir, { recursive: true, force: true }))
 const ask = (question: unknown, ...flags: string[]) =>
   answerOf(['query', JSON.stringify(question), '--data-dir', dataDir, '--json', ...flags])
 
-describe('the cluster of a command', () => {
-  it('is the data folder’s own, started for the time it is needed and kept for the next', async () => {
+describe('the cluster that a command uses', () => {
+  it('is the data folder’s own, started on demand with its data kept for next time', async () => {
     const small = ['--events', '2', '--users', '3', '--purchases', '1']
     const filled = await answerOf(['populate', ...small, '--data-dir', dataDir])
     expect(filled.status).toBe(0)
@@ -32,7 +32,7 @@ describe('the cluster of a command', () => {
     expect((JSON.parse(out[0] ?? '') as { rows: unknown[] }).rows.length).toBe(2)
   })
 
-  it('is the running application’s, which is not disturbed', async () => {
+  it('is the running application’s, which is left undisturbed', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     await connection.txn({ compare: [], success: [put('event:e1', '{"v":1}')] })
@@ -60,7 +60,7 @@ describe('the cluster of a command', () => {
     expect(JSON.parse(out[0] ?? '')).toMatchObject({ rows: [{ key: 'event:e1', value: { v: 1 } }] })
   })
 
-  it('is found as soon as an application that is starting says where it is', async () => {
+  it('is found as soon as a starting application publishes its endpoints', async () => {
     const cluster = await workerCluster()
     const claim = await claimDataFolder(dataDir, 'browser')
     if (claim.outcome !== 'owned') throw new Error('the folder is new')
@@ -74,7 +74,7 @@ describe('the cluster of a command', () => {
 describe('a command that is run while the demo loads', () => {
   const waiting = 'Waiting for the demo to finish loading.'
 
-  it('waits for a till that was started with --demo, even before that has written anything', async () => {
+  it('waits for a till started with --demo, even before it has written anything', async () => {
     const cluster = await workerCluster()
     const where = ['--endpoints', cluster.endpoints.join(), '--namespace', cluster.freshNamespace()]
     const launched = await launch(parseFlags(['--demo', '--data-dir', dataDir, ...where]), 'browser', '0.0.0')

@@ -31,9 +31,9 @@ import { untilDemoLoaded } from './demo-wait'
 const startingMs = 60_000
 
 export interface ClusterAccessOptions extends Pick<Invocation, 'flags' | 'io'>, Partial<Pick<Invocation, 'signal'>> {
-  /** The command adds data, so it may begin a new data folder. Any other would answer for an empty venue. */
+  /** Set for commands that add data, which may create a new data folder. Other commands would only report on an empty venue. */
   makesFolder?: boolean
-  /** The data folder's own cluster, even if it has a saved access to another. */
+  /** Use the data folder's own cluster, even if a connection to another cluster is saved. */
   isOwn?: boolean
 }
 
@@ -79,8 +79,8 @@ export async function withCluster<T>(
       return onCluster(nodeAgent.state().endpoints, await accessInUse(dataDir, flags))
     })
   const saved = record?.endpoints
-  // Use the saved access, unless the application was started with other endpoints. Then its credentials came from its
-  // flags, and this command needs those flags too.
+  // Use the saved connection unless the application was started with other endpoints. In that case its credentials came
+  // from flags, which this command needs too.
   if (saved && (!running?.endpoints || isDeepStrictEqual(running.endpoints, saved)))
     return onCluster(saved, await accessInUse(dataDir, flags))
   const onRunning = ({ endpoints: at = [], namespace }: RunRecord) => onCluster(at, { namespace, ...flags })
@@ -107,7 +107,7 @@ export async function withCluster<T>(
   }
 }
 
-/** Where the till of this data folder keeps its journals; undefined if there is no such folder. */
+/** The folder with the journals of this data folder's till, or undefined if there is none. */
 async function tillFolderIn(dataDir: string): Promise<string | undefined> {
   const saved = await readAccess(dataDir).catch(() => undefined)
   return existsSync(dataDir) ? join(dataDir, await lastTillFolder(dataDir, saved?.folder)) : undefined

@@ -1,7 +1,7 @@
 import type { ClusterAccess } from '../../cluster/etcd/access/model'
 import type { FlagDefinitions, FlagValues } from '../launch/options'
 
-/** Which cluster a command works on, and how it answers. */
+/** Flags that select a command's cluster and output format. */
 export interface CommonFlags extends ClusterAccess {
   /** The data folder whose cluster is used if no endpoints are given. */
   dataDir: string
@@ -9,7 +9,7 @@ export interface CommonFlags extends ClusterAccess {
   json: boolean
 }
 
-/** One call of a command. */
+/** One invocation of a command. */
 export interface Invocation {
   flags: CommonFlags
   /** The command's own flags, as they were given. */
@@ -20,7 +20,7 @@ export interface Invocation {
   signal: AbortSignal
 }
 
-/** Where a command writes: answers to `out`, everything else to `err`, a line at a time. */
+/** A command's line-by-line output. Results go to `out` and everything else to `err`. */
 export interface Io {
   out(line: string): void
   err(line: string): void

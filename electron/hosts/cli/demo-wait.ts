@@ -4,10 +4,10 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { CommandFailure, type Io } from './command'
 
-/** How long to wait for a load whose till is not known. That till may have been closed halfway. */
+/** How long to wait for a demo load by an unknown till, which may have been closed partway through. */
 const othersTakeMs = 60_000
 
-/** The demo is written in many transactions, and breaks the audit's rules until the last. */
+/** The demo is written in many transactions and violates the audit rules until the last one commits. */
 export async function untilDemoLoaded(
   connection: Connection,
   { dataDir, io, signal }: { dataDir: string; io: Io; signal: AbortSignal | undefined },

@@ -11,7 +11,7 @@ currency's smallest unit. If you omit a field, it matches everything.
 
 ${exampleNames.map(name => `  ${usageOf(name).padEnd(44)}${adminText.salesQuery.exampleNames[name]}`).join('\n')}`
 
-/** `cli query EXAMPLE`: answers a saved example of the query window. */
+/** `cli query EXAMPLE`: runs one of the query window's saved examples. */
 export async function runExample(name: ExampleName, invocation: Invocation): Promise<number> {
   const { flags, io, positionals } = invocation
   const asked = positionals.slice(1).map(given => {
@@ -19,7 +19,7 @@ export async function runExample(name: ExampleName, invocation: Invocation): Pro
     if (!fieldsOf(name).includes(field)) throw new CommandFailure(`Usage: query ${usageOf(name)}`, 2)
     return [field, value]
   })
-  // Reading keys needs no DuckDB.
+  // Imported lazily, because reading keys does not need DuckDB.
   const { withCopyNow } = await import('../../data/warehouse/read-now')
   const { queryCopy } = await import('../../data/warehouse/reports/query')
   const { revision, columns, more, ...answer } = await withCluster(invocation, (connection, log) =>

@@ -9,7 +9,7 @@ export function fileOf(command: string, { positionals }: Pick<Invocation, 'posit
   return resolve(path)
 }
 
-/** Refuses a path at which no file can be made, before a cluster is started for it. @throws CommandFailure */
+/** Rejects a path where no file can be created, before a cluster is started. @throws CommandFailure */
 export function checkTarget(path: string): void {
   const folder = dirname(path)
   if (!isFolder(folder))
@@ -36,7 +36,7 @@ const reasons: Record<string, string | undefined> = {
   ENOSPC: 'the disk is full',
 }
 
-/** Why a file could not be read or written, as the end of a sentence. */
+/** Why a file could not be read or written, phrased to complete a sentence. */
 export function whyNot(error: unknown): string {
   const { code = '', message } = error as NodeJS.ErrnoException
   return reasons[code] ?? message

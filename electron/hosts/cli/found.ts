@@ -1,6 +1,6 @@
 import type { CliCommand, Invocation } from './command'
 
-/* Finding nothing is a right answer, so it ends with 0. A script that needs to tell asks for a status of its own. */
+/* An empty result is valid and normally exits with 0. Scripts that need to detect it can opt in to this status. */
 
 const nothingFound = 3
 
@@ -8,7 +8,7 @@ export const foundOptions = { 'fail-if-empty': { type: 'boolean' } } satisfies C
 
 export const foundHelp = `  --fail-if-empty    exits with ${nothingFound} instead of 0 when nothing is found`
 
-/** @returns the exit status for these rows. If there are none, `sentence` tells a person so. */
+/** @returns the exit status for these rows. Prints `sentence` if there are none. */
 export function statusOfFound(
   rows: readonly unknown[],
   sentence: string | undefined,

@@ -1,12 +1,12 @@
 import { type CliCommands, installedCommands, runCli } from './run'
 
-/** Runs a command with this process's streams and its Ctrl+C. @returns the exit status */
+/** Runs a command with this process's standard streams and Ctrl+C handling. @returns the exit status */
 export function runInProcess(
   args: readonly string[],
   commands: CliCommands = installedCommands,
 ): Promise<number> {
   const stop = new AbortController()
-  // A second Ctrl+C ends the process at once, as it does by default.
+  // A second Ctrl+C gets the default behaviour and ends the process immediately.
   process.once('SIGINT', () => stop.abort())
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error

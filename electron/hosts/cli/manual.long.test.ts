@@ -6,7 +6,7 @@ import { put } from '../../cluster/etcd/txn'
 import { answerOf, documentedKeys, manual } from '../../tools/testing/cli'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-/** Fills a namespace with a few purchases, of a venue in New Zealand. */
+/** Populates a namespace with a few purchases at a venue in New Zealand. */
 async function populated() {
   const cluster = await workerCluster()
   const connection = cluster.connection()
@@ -22,7 +22,7 @@ async function populated() {
 /** The exit status that the manual gives for these words. */
 const statusFor = (words: string) => Number(new RegExp(`^\\| (\\d+) \\|.*${words}`, 'm').exec(manual())?.[1])
 
-it('every command prints the JSON line and ends with the status that the manual promises', async () => {
+it('every command prints the JSON line and exit status documented in the manual', async () => {
   const { connection, where, run, filled } = await populated()
   const folder = await mkdtemp(join(tmpdir(), 'manual-'))
   onTestFinished(() => rm(folder, { recursive: true }))
@@ -80,7 +80,7 @@ it('every command prints the JSON line and ends with the status that the manual 
   expect(await run('audit')).toMatchObject({ status: statusFor('a check failed'), line: { ok: false } })
 })
 
-it('a report ends with the venue’s own business day, which may be ahead of the date in UTC', async () => {
+it('a report runs up to the venue’s business day, which may be ahead of the UTC date', async () => {
   const { run } = await populated()
   // Nine in the morning of 2 June in Auckland.
   vi.setSystemTime('2099-06-01T21:00:00Z')

@@ -10,7 +10,7 @@ it('the manual has a row for every command', () => {
 })
 
 it.each(Object.entries(installedCommands))(
-  'the manual names exactly the flags of %s',
+  'the manual lists exactly the flags of %s',
   async (name, { load }) => {
     const flags = Object.keys((await load()).options).map(flag => `--${flag}`)
     expect(new Set(rowOf(name).match(/--[a-z-]+/g))).toEqual(new Set(flags))

@@ -36,7 +36,7 @@ async function runAlone(...args: string[]): Promise<CliResult> {
 
 const given = ({ out }: CliResult) => JSON.parse(out.at(-1) ?? '') as typeof ines & { password: string }
 
-it('lets an admin in again while the till runs, and signs them out where they were', async () => {
+it('restores an admin’s access while the till is running, and ends their existing sessions', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await using till = await startApp(cluster, { namespace })
@@ -85,7 +85,7 @@ it('lets an admin in again while the till runs, and signs them out where they we
   await claim.folder.release()
 }, 60_000)
 
-it('starts the till’s own cluster where nothing runs', async () => {
+it('starts the till’s own cluster if nothing is running', async () => {
   const passwordHash = await hashPassword(forgotten)
   const user = { ...ines, role: 'admin' as const, state: 'active' as const, passwordHash }
   const flags = { dataDir, endpoints: [], json: false }

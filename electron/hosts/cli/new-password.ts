@@ -7,7 +7,7 @@ import { withCluster } from './cluster-access'
 import { type CliCommand, CommandFailure, type Invocation } from './command'
 import { commandActor, commandAuditLog } from './trail'
 
-/** `cli new-password [USERNAME]`: how the owner of a data folder gets in when no admin can. */
+/** `cli new-password [USERNAME]`: lets the owner of a data folder regain access when no admin can sign in. */
 export const newPasswordCommand: CliCommand = {
   usage: '[USERNAME]',
   help: `Resets an admin's password and prints the new one. Use it when no admin can sign in. You can omit USERNAME if there is

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { progressLines } from './progress'
 
-it('tells a long check’s share every ten seconds, and not before', () => {
+it('prints a long check’s progress every ten seconds, and no sooner', () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const io = { out: vi.fn(), err: vi.fn() }

@@ -27,7 +27,7 @@ export function showProgress(total: number): Progress {
 
 const lineEveryMs = 10_000
 
-/** Tells how far a long check is, in a line every ten seconds. A short one says nothing. */
+/** Prints the progress of a long check every ten seconds. A short check prints nothing. */
 export function progressLines(io: Io, doing: string): (done: number, total: number) => void {
   let toldAt = performance.now()
   return (done, total) => {
@@ -37,6 +37,6 @@ export function progressLines(io: Io, doing: string): (done: number, total: numb
   }
 }
 
-/** Tells why a long check starts from 0 % again. */
+/** Explains why a long check has restarted from 0 %. */
 export const beginsAgain = (io: Io) => () =>
   io.err('The cluster was compacted during the check, so the check is starting again.')

@@ -29,7 +29,7 @@ async function filled() {
 const keysOf = (lines: readonly string[]) => lines.map(line => (JSON.parse(line) as { key: string }).key)
 
 describe('query', () => {
-  it('row 16: a query in JSON prints one row a line, and says when there are more', async () => {
+  it('row 16: a JSON query prints one row per line, and reports when there are more', async () => {
     const { ask } = await filled()
     const all = await ask({ range: ['a', 'z'] })
     expect(keysOf(all.out)).toEqual(['favourite:mira:e1', 'user:mira', 'user:nobody'])
@@ -40,7 +40,7 @@ describe('query', () => {
     expect([keysOf(rest.out), rest.err]).toEqual([['user:nobody'], []])
   })
 
-  it('says that it found nothing, and ends with 3 only for a script that asks for it', async () => {
+  it('reports an empty result, and exits with 3 only if requested', async () => {
     const { ask } = await filled()
     const nothing = { out: [], err: ['No matching keys.'] }
     expect(await ask({ get: 'user:nobody-else' })).toEqual({ status: 0, ...nothing })
@@ -48,7 +48,7 @@ describe('query', () => {
     expect(await ask({ get: 'user:mira' }, '--fail-if-empty')).toMatchObject({ status: 0, err: [] })
   })
 
-  it('says that a revision lies in the future', async () => {
+  it('reports that a revision is in the future', async () => {
     const { ask, revision } = await filled()
     expect(await ask({ get: 'user:mira', revision: revision + 1e9 })).toMatchObject({
       status: 1,
@@ -56,7 +56,7 @@ describe('query', () => {
     })
   })
 
-  it('answers with one JSON value when asked to', async () => {
+  it('prints a single JSON value on request', async () => {
     const { ask } = await filled()
     const { out } = await ask({ get: 'favourite:mira:e1' }, '--json')
     expect(out.length).toBe(1)
@@ -66,7 +66,7 @@ describe('query', () => {
     })
   })
 
-  it('reads the past at a revision, and says when it is no longer known', async () => {
+  it('reads at a past revision, and reports when it has been compacted', async () => {
     const { ask, connection, revision } = await filled()
     for (const question of [
       { get: 'favourite:mira:e1', revision },
@@ -97,7 +97,7 @@ describe('query', () => {
     }
   })
 
-  it('says when nobody answers', async () => {
+  it('reports an unreachable cluster', async () => {
     const { status, err } = await answerOf(['query', '{"get":"a"}', '--endpoints', 'http://127.0.0.1:1'])
     expect(status).toBe(1)
     expect(err.at(-1)).toBe('The cluster is unreachable: connect ECONNREFUSED 127.0.0.1:1.')

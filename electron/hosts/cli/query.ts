@@ -75,7 +75,7 @@ function parseQuestion(positionals: readonly string[]) {
 }
 
 function checkOrder([from, to]: readonly [string, string]) {
-  // For etcd, a range that ends with a zero byte has no end.
+  // In etcd, a range end of a zero byte means that the range is unbounded.
   if (to > '\0' && Buffer.compare(Buffer.from(from), Buffer.from(to)) > 0)
     throw new CommandFailure(`The range is reversed: "${from}" comes after "${to}".`, 2)
 }

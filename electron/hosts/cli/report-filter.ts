@@ -5,7 +5,7 @@ import { CommandFailure, type Invocation } from './command'
 
 const dayMs = 86_400_000
 
-/** The flag that gives each field of the filter, and what it takes. */
+/** The flag for each filter field, and the value that it expects. */
 const filterFlags = [
   ['from', 'from', 'a day such as 2026-11-20'],
   ['until', 'until', 'a day such as 2026-11-20'],
@@ -15,7 +15,7 @@ const filterFlags = [
   ['currency', 'currency', 'a code such as EUR'],
 ] as const
 
-/** What the flags say of a report's filter. */
+/** The report filter fields that were set by flags. */
 export function givenFilter({ values }: Invocation): Partial<ReportFilter> {
   const given: Partial<ReportFilter> = {}
   for (const [field, flag, takes] of filterFlags) {
@@ -29,7 +29,7 @@ export function givenFilter({ values }: Invocation): Partial<ReportFilter> {
   return given
 }
 
-/** The filter with its days: unless they are given, from the first sale to today. */
+/** Fills in the filter's date range, which defaults to the period from the first sale to today. */
 export async function withDays(connection: Connection, given: Partial<ReportFilter>): Promise<ReportFilter> {
   const filter = { from: '1970-01-01', until: await today(connection), ...given }
   if (filter.from > filter.until)
@@ -40,7 +40,7 @@ export async function withDays(connection: Connection, given: Partial<ReportFilt
   return filter
 }
 
-/** The venue's business day. In Auckland's morning it is a day ahead of the date in UTC. */
+/** The venue's business day. On an Auckland morning, it is a day ahead of the UTC date. */
 async function today(connection: Connection): Promise<string> {
   const { momentOf } = await venueDays(connection)
   return new Date(momentOf(Date.now()).day * dayMs).toISOString().slice(0, 10)

@@ -7,7 +7,7 @@ import { type CliCommand, CommandFailure, type Invocation } from './command'
 import { foundHelp, foundOptions, statusOfFound } from './found'
 import { givenFilter, withDays } from './report-filter'
 
-/** These have rows only for one event, whatever the days. */
+/** These reports have rows only when an event is selected, regardless of the date range. */
 const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats-packed']
 
 /** `cli report NAME`: prints a report's rows for other programs to read. */
@@ -57,7 +57,7 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
     if (ofOneEvent.includes(name)) {
       if (given.eventId)
         return statusOfFound(rows, `Nothing was found for the event "${given.eventId}".`, invocation)
-      // Scripts were promised the status of an empty answer, so this is no failure.
+      // Scripts rely on the documented status for an empty result, so do not treat this as a failure.
       io.err(`The report ${name} covers a single event. Add --event ID; "report by-event" lists the ids.`)
       return statusOfFound(rows, undefined, invocation)
     }

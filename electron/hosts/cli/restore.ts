@@ -77,7 +77,8 @@ With --json the last line is {"ok","revision","keys","bytes"}, which describes t
         await chooseOwnDir(connection, { dataDir, folder, log }),
       ).terminalId.read()
       io.err(`In the restored venue, this computer is ${terminalId ?? 'a new till'}.`)
-      // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
+      // If changes will be replayed from journals, the till's audit trail must first continue unchanged. The till then
+      // records the restore when it starts.
       if (terminalId && !(await connection.get(restoreEpochKey)))
         await tellRestored(
           dataDir,
@@ -135,7 +136,7 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
       restoredStep({ at: at.toISOString(), takenAt, aside }, { name: basename(path), revision })
     const aside = await withNodeAgent(dataDir, async nodeAgent => {
       if (!nodeAgent) return prepareReplacement(path, { dataDir, binary, revision, at, log, owed })
-      // It must have heard the venue's generation, to begin a later one.
+      // The node agent needs the cluster's current generation before it can start a later one.
       await topologyWhen(nodeAgent, hasStarted)
       await restoreAt(nodeAgent, { path: resolve(path), owed: owed() })
       return undefined

@@ -11,14 +11,14 @@ const run = (...args: string[]) => answerOf(args)
 const names = Object.keys(checkoutCommands)
 
 describe('the command line', () => {
-  it('says what there is when it is asked nothing, and fails', async () => {
+  it('lists the commands and fails when run without arguments', async () => {
     const { status, out } = await run()
     expect(status).toBe(2)
     expect(out.join()).toContain('populate')
     expect((await run('--help')).status).toBe(0)
   })
 
-  it.each(names)('helps with %s, however it is asked', async name => {
+  it.each(names)('prints help for %s, however it is requested', async name => {
     const { status, out } = await run(name, '--help')
     expect(status).toBe(0)
     expect(out[0]).toMatch(new RegExp(`^npm run cli -- ${name}\\s`))
@@ -27,7 +27,7 @@ describe('the command line', () => {
     expect(await run(name, '--frob', '-h')).toEqual({ status, out, err: [] })
   })
 
-  it('says when a business day ends', async () => {
+  it('explains when a business day ends', async () => {
     expect((await run('help', 'report')).out[0]).toContain('A business day ends at 04:00 the next morning')
   })
 
@@ -38,7 +38,7 @@ describe('the command line', () => {
     [['backup', tmpdir()], 'is a folder. Specify a file inside it.'],
     [['audit'], `The data folder ${missing} does not exist.`],
     [['backup', `${missing}.db`], `The data folder ${missing} does not exist.`],
-  ])('names the folder that is wrong, and makes none: case %#', async (args, sentence) => {
+  ])('names the invalid folder and does not create it: case %#', async (args, sentence) => {
     const answer = await run(...args, '--data-dir', missing)
     expect(answer).toEqual({ status: 1, out: [], err: [expect.stringContaining(sentence)] })
     expect(existsSync(missing)).toBe(false)
@@ -85,7 +85,7 @@ describe('the command line', () => {
     [['populate', '30'], 'populate takes flags only, not "30"'],
     [['bench', 'nothing'], 'bench takes one of '],
     [['bench', 'constructor'], 'bench takes one of '],
-  ])('refuses %j with a sentence and status 2', async (args, sentence) => {
+  ])('rejects %j with a message and status 2', async (args, sentence) => {
     const { status, out, err } = await run(...args)
     expect(err).toEqual([expect.stringContaining(sentence)])
     expect({ status, out }).toEqual({ status: 2, out: [] })

@@ -17,7 +17,7 @@ import {
   storeIsFull,
 } from './command'
 
-/** A command is loaded only when it is called, so the others do not slow its start. */
+/** Commands are loaded on demand to keep start-up fast. */
 export type CliCommands = Record<string, { summary: string; load(): Promise<CliCommand | StandaloneCommand> }>
 
 export const installedCommands: CliCommands = {

@@ -10,5 +10,5 @@ export const trailId = 'CLI'
 export const commandAuditLog = (connection: Connection): AuditLog =>
   createAuditLog({ connection, terminalId: trailId, clock: systemClock, version })
 
-/** Nobody signs in to a command, so the audit trail names the computer. */
+/** Commands have no signed-in user, so the audit trail records the computer's name. */
 export const commandActor = (): Actor => ({ username: hostname() })

@@ -3,32 +3,32 @@ import { desktopText } from './users-choice'
 
 export const applicationName = 'TickETCD Box Office'
 
-/** What a dialog says. */
+/** The text of a dialog. */
 export interface Saying {
   message: string
   detail: string
 }
 
-/** The page's window, unless that has been closed since. */
+/** The page's window, unless it has been closed. */
 export function windowOf(page: WebContents | undefined): BrowserWindow | undefined {
   return (page && !page.isDestroyed() && BrowserWindow.fromWebContents(page)) || undefined
 }
 
-/** Says why something was not done. The till goes on selling meanwhile, which it would not behind `showErrorBox`. */
+/** Shows why an action failed. Unlike `showErrorBox`, this does not block the till from selling. */
 export async function tell(page: WebContents | undefined, saying: Saying): Promise<void> {
   await show(page, saying, ['OK'])
 }
 
-/** Shows a sentence that needs no answer at the foot of the page (renderer/app/desktop-note.tsx). */
+/** Shows a notification at the bottom of the page (renderer/app/desktop-note.tsx). */
 export function note(page: WebContents, sentence: string): void {
   if (page.isDestroyed()) return
   page.executeJavaScript(`window.showNote?.(${JSON.stringify(sentence)})`).catch(() => {})
 }
 
 /**
- * Offers one action beside Cancel.
+ * Offers one action alongside Cancel.
  *
- * @param isRisky Enter cancels
+ * @param isRisky makes Cancel the default button
  * @returns whether the user chose the action
  */
 export async function offer(

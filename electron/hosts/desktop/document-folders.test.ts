@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { documentFolders } from './document-folders'
 
-it('removes at its start the tickets that a shutdown left, but not those of another till that runs', () => {
+it('removes tickets left by a shutdown at start-up, but not those of another running till', () => {
   const temporary = mkdtempSync(join(tmpdir(), 'box-office-temporary-'))
   onTestFinished(() => {
     vi.unstubAllEnvs()

@@ -3,9 +3,12 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir, uptime } from 'node:os'
 import { join, resolve } from 'node:path'
 
-/** Where documents lie while a viewer shows them. Only this user can read them: a ticket's code admits anyone. */
+/**
+ * Temporary folders for documents that are open in a viewer. Only this user can read them, because anyone with a ticket's
+ * code can get in.
+ */
 export interface DocumentFolders {
-  /** A new temporary folder: a viewer may still have an earlier document of the same name open. */
+  /** Creates a new temporary folder, because a viewer may still have an earlier document of the same name open. */
   add(): string
   removeAll(): void
 }
@@ -13,8 +16,8 @@ export interface DocumentFolders {
 const anyTill = 'box-office-documents-'
 
 /**
- * Also removes the documents that are left from earlier runs, since neither a shutdown nor a crash lets the application
- * clean up. Call it only in the one instance that runs for `dataDir`.
+ * Also removes documents left by earlier runs, since the application cannot clean up after a shutdown or a crash. Call it
+ * only in the single instance running for `dataDir`.
  */
 export function documentFolders(dataDir: string): DocumentFolders {
   const thisTill = `${anyTill}${createHash('sha256').update(resolve(dataDir)).digest('hex').slice(0, 12)}-`
@@ -24,7 +27,7 @@ export function documentFolders(dataDir: string): DocumentFolders {
       for (const name of readdirSync(tmpdir()).filter(name => name.startsWith(anyTill)))
         quietly(() => {
           const path = join(tmpdir(), name)
-          // Another till may be running, but not since before the computer started.
+          // Another till may be running, but it cannot be using a folder from before the last boot.
           if (name.startsWith(thisTill) || statSync(path).mtimeMs < bootedAt)
             rmSync(path, { recursive: true })
         })
@@ -37,6 +40,6 @@ function quietly(work: () => void): void {
   try {
     work()
   } catch {
-    // The folder is another user's, or a viewer on Windows holds a document open. The next start tries again.
+    // The folder belongs to another user, or a viewer on Windows has a document open. Retry at the next start.
   }
 }

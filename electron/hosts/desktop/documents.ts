@@ -11,10 +11,10 @@ import { saveAs } from './save-as'
 import { desktopText } from './users-choice'
 
 /**
- * Takes the files that pages hand over (renderer/ui/documents.ts). A document opens in the computer's viewer, which can
- * print and save it. For an export, the user is asked where to save it. Whatever fails or is refused, a dialog says so.
+ * Handles files downloaded by pages (renderer/ui/documents.ts). A document opens in the system viewer, which can print
+ * and save it. For an export, the user is asked where to save it. Any failure or rejection is shown in a dialog.
  *
- * @returns a function that deletes the documents; call it when the application ends
+ * @returns a function that deletes the documents; call it when the application exits
  */
 export function openDocuments(
   session: Session,
@@ -73,7 +73,7 @@ async function show(page: WebContents, path: string, log: Log): Promise<void> {
     message: desktopText().notOpened(basename(path)),
     detail: desktopText().noPdfProgram,
   }
-  // The document may be an original, so only the dialog that says so can give it up.
+  // The document may be an original, so keep offering to save it until the user declines in this dialog.
   while (await offer(page, saying, desktopText().saveIt))
     if (await saveAs(page, basename(path), await readFile(path), log)) return
 }

@@ -6,7 +6,7 @@ const made = 'blob:app://box-office/0f8c'
 const allowed = (blob: string, purpose: FilePurpose, name: string, type: string) =>
   allowedFile(downloadAddress(blob, purpose, name), type, url => url.startsWith('app://box-office/'))
 
-it('saves every kind of file under a name of any language, and shows a document', () => {
+it('saves every file type under a name in any language, and opens a document', () => {
   for (const [ending, type] of Object.entries(fileTypes))
     for (const stem of ['report-who-sells', 'bericht-größe', 'αναφορά_2026-11-20', '報告 #1 & 100%']) {
       const name = `${stem}.${ending}`
@@ -15,7 +15,7 @@ it('saves every kind of file under a name of any language, and shows a document'
   expect(allowed(made, 'shown', 'test.pdf', fileTypes.pdf)).toEqual({ name: 'test.pdf', purpose: 'shown' })
 })
 
-it('keeps a name from leading to another folder', () => {
+it('prevents a file name from escaping its folder', () => {
   expect(allowed(made, 'shown', '../a\\b:c.pdf', fileTypes.pdf)?.name).toBe('..-a-b-c.pdf')
 })
 

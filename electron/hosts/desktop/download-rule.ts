@@ -1,11 +1,12 @@
 import { endingOf, type FilePurpose, fileTypes } from '#shared/base/saved-files'
 
-/** Some system forbids each of these in a file's name. */
+/** Characters that at least one operating system forbids in file names. */
 const unusable = /[\p{Cc}/\\:*?"<>|]/gu
 
 /**
- * The file that a download may become, or undefined if it is refused. Only a file that our own page has made, and whose
- * ending is that of its type, reaches the disk. Only a PDF reaches another program. The words of its name play no part.
+ * Returns the file that a download may be saved as, or undefined to reject it. A file is written to disk only if our own
+ * page created it and its extension matches its type. Only PDFs are passed to other programs. The rest of the name is
+ * irrelevant.
  */
 export function allowedFile(
   url: string,

@@ -1,17 +1,17 @@
 import type { BrowserWindow } from 'electron'
 import type { Log } from '../../platform/logging/log'
 
-/** Even a slow computer has drawn the page by then. */
+/** Long enough for even a slow computer to render the page. */
 const drawnWithinMs = 60_000
-/** A page that breaks down more often than this is given up. */
+/** Stop reloading a page that crashes more often than this. */
 const breakdowns = { atMost: 3, withinMs: 60_000 }
 const pauseMs = 250
 
 /**
- * Loads the page, shows the window when the page is drawn, and loads the page again when its process dies. The window keeps
- * its session storage, from which the page takes up its sign-in and its sale.
+ * Loads the page, shows the window once it has rendered, and reloads the page if its process dies. The window keeps its
+ * session storage, from which the page restores its sign-in and its sale.
  *
- * @param giveUp is told, in a sentence, why the page cannot be drawn
+ * @param giveUp called with a message explaining why the page cannot be rendered
  */
 export function keepDrawn(
   window: BrowserWindow,
@@ -27,10 +27,10 @@ export function keepDrawn(
   let isShown = false
   let recent: number[] = []
 
-  // The events below tell what went wrong.
+  // Load failures are reported by the events below.
   const load = () => (page.getURL() ? page.reload() : void page.loadURL(url).catch(() => {}))
 
-  /** One breakdown may cause several events, and counts once. */
+  /** One crash may fire several events but is counted only once. */
   function brokeDown(reason: string): void {
     if (nextTry || window.isDestroyed()) return
     log.error({ 'event.action': 'page-broke-down', 'event.reason': reason }, 'a page crashed')
@@ -49,7 +49,7 @@ export function keepDrawn(
   page.on('did-fail-load', (_event, code, reason, _url, isMainFrame) => {
     if (isMainFrame && reason !== 'ERR_ABORTED') brokeDown(reason || `error ${code}`)
   })
-  // A process that dies before it has taken the page over may cause neither of those events.
+  // A process that dies before it takes over the page may fire neither of those events.
   page.on('did-stop-loading', () => {
     if (page.isDestroyed()) return
     if (page.isCrashed() || !page.getURL()) brokeDown('not started')

@@ -5,7 +5,7 @@ import { englishOf, messageIn } from '#shared/languages/coded'
 import { platform } from '../../platform/os'
 import { applicationName } from './dialogs'
 
-/** A page that hangs gets this long to let its window close. */
+/** How long to wait for an unresponsive page to let its window close. */
 const pagesPatienceMs = 3_000
 
 const firstSteps: (() => unknown)[] = []
@@ -15,16 +15,16 @@ let failure: Message | undefined
 let hasBegun = false
 let usersQuit: () => unknown = end
 
-/** Whether the application is ending. From then on it asks nothing, and opens no window. */
+/** Whether the application is shutting down. If so, it shows no prompts and opens no windows. */
 export const isEnding = (): boolean => hasBegun
 
-/** Adds work that is started as soon as the application begins to end. */
+/** Registers a step to run as soon as shutdown begins. */
 export const beforeEnd = (step: () => unknown): void => void firstSteps.push(step)
 
-/** Adds work that is done when the windows are closed, before the process exits. */
+/** Registers a step to run after the windows close and before the process exits. */
 export const atEnd = (step: () => unknown): void => void steps.push(step)
 
-/** Ends the application with this exit status and without a question, unless it is ending already. */
+/** Exits with this status without prompting, unless shutdown has already begun. */
 export function end(wanted = 0): void {
   if (hasBegun) return
   hasBegun = true
@@ -37,9 +37,9 @@ export function end(wanted = 0): void {
 }
 
 /**
- * Hands the user's ways to quit to `quit`, which may ask first: the menu, Cmd+Q and the Dock. Electron reports a signal
- * and a shutdown in the same way as these, so it is told to end at those directly.
- * Call this when Electron is ready: until then, it would put its own signal handlers back.
+ * Routes quit requests from the menu, Cmd+Q and the Dock to `quit`, which may ask for confirmation. Electron reports
+ * signals and system shutdown in the same way, so those are handled separately and exit directly. Call this once Electron
+ * is ready, or it will reinstall its own signal handlers.
  */
 export function onUsersQuit(quit: () => unknown): void {
   platform.session.onEnd(() => end())
@@ -47,7 +47,7 @@ export function onUsersQuit(quit: () => unknown): void {
   usersQuit = quit
 }
 
-/** Ends the application and says why. Work that fails only because the application is ending is no failure. */
+/** Exits and reports the error. Errors that occur during shutdown are ignored. */
 export function fail(error: unknown): void {
   if (hasBegun) return
   note(error)
@@ -59,13 +59,13 @@ function note(error: unknown): void {
   process.stderr.write(`${englishOf(failure)}\n`)
 }
 
-/** Makes every way to quit an orderly one. */
+/** Ensures an orderly shutdown, however the application is quit. */
 export function endInOrder(): void {
   app.on('browser-window-created', (_event, window) => window.on('session-end', () => end()))
   app.on('before-quit', event => {
     if (hasBegun) return
     event.preventDefault()
-    // Electron must be done with this quit before another begins.
+    // Let Electron finish handling this quit before starting another.
     setImmediate(() => hasBegun || usersQuit())
   })
   // Close the terminal first, or Electron could exit in the middle of a sale.
@@ -73,7 +73,7 @@ export function endInOrder(): void {
   app.once('will-quit', () => void finish())
 }
 
-/** Whether a person or a script reads stderr: `npm start` or a typed command has started this process. */
+/** Whether a person or a script is reading stderr, because this process was started by `npm start` or from the command line. */
 const isInTerminal = () => process.send !== undefined && !process.env.TICKETCD_FROM_MENU
 
 async function finish(): Promise<void> {
@@ -83,7 +83,7 @@ async function finish(): Promise<void> {
     note(error)
     status = 1
   }
-  // The box waits for a person, so the data folder has been given back before.
+  // The dialog blocks until it is dismissed, so the data folder is released first.
   if (failure !== undefined && !isInTerminal()) {
     app.releaseSingleInstanceLock()
     await app.whenReady()

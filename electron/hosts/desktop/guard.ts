@@ -10,10 +10,11 @@ import { desktopText } from './users-choice'
 const GRANTED = new Set(['clipboard-sanitized-write', 'notifications', 'screen-wake-lock'])
 
 /**
- * Confines every page: no other address, no window of its making, no embedded page, no permission beyond `GRANTED`.
+ * Restricts every page: no navigation to other URLs, no opening windows, no embedded pages, and no permissions beyond
+ * `GRANTED`.
  *
- * @param isAllowed whether a page may load this address
- * @param openLink opens a window for one of our own links, as a click with the middle button asks
+ * @param isAllowed whether a page may load this URL
+ * @param openLink opens one of our own links in a new window, as on a middle click
  */
 export function guardPages(
   session: Session,
@@ -58,7 +59,7 @@ function guardPage(
   })
   contents.setWindowOpenHandler(({ url }) => {
     if (isAllowed(url)) openLink(url)
-    // A page that gets no tab for a document hands it over as a download.
+    // A page that cannot open a tab for a document falls back to downloading it.
     else if (!url.startsWith('blob:')) denied('window', url)
     return { action: 'deny' }
   })

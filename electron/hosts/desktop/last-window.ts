@@ -4,7 +4,10 @@ import { offer } from './dialogs'
 import { end, isEnding } from './ending'
 import { desktopText } from './users-choice'
 
-/** The till that runs the nodes asks in its last window, before that closes, so that keeping it open loses nothing. */
+/**
+ * The till that runs the nodes asks for confirmation before its last window closes, so nothing is lost if the user keeps
+ * it open.
+ */
 export function askInLastWindow(terminal: App): void {
   app.on('browser-window-created', (_event, window) =>
     window.on('close', event => {
@@ -19,7 +22,7 @@ export function closeWindows(): void {
   for (const window of BrowserWindow.getAllWindows()) window.close()
 }
 
-/** Quits as if the user had closed every window, except that the till asks its question before any of them closes. */
+/** Quits as if the user had closed every window, but asks for confirmation before any of them closes. */
 export async function quitByClosing(terminal: App, isKiosk: boolean, open: () => void): Promise<void> {
   const windows = BrowserWindow.getAllWindows()
   if (windows.length === 0) return afterLastWindow(terminal, isKiosk, open)
@@ -28,12 +31,12 @@ export async function quitByClosing(terminal: App, isKiosk: boolean, open: () =>
   else if (!BrowserWindow.getFocusedWindow()) windows[0]?.show()
 }
 
-/** Ends the application or leaves it in the background. If nobody has been asked yet, it opens a window that asks. */
+/** Exits or keeps running in the background. If the user has not been asked yet, opens a window to ask. */
 export async function afterLastWindow(terminal: App, isKiosk: boolean, open: () => void): Promise<void> {
   const next = terminal.afterLastWindow()
   if (next === 'end') end()
   if (next !== 'ask') return
-  // The staff's page asks by itself. The audience's may not end a till.
+  // The staff page shows its own prompt. The kiosk page is not allowed to shut down a till.
   const question = {
     message: desktopText().stopsEveryTill,
     detail: desktopText().othersSell,

@@ -4,8 +4,9 @@ import { leavingMs } from '#shared/base/leaving'
 import { isEnding } from './ending'
 
 /**
- * Lets the page put its basket aside before its window closes. A page cannot tell that from a reload by itself.
- * @param isDecided whether the user has chosen to leave unsaved changes. Until then, a page with some keeps its basket
+ * Lets the page park its basket before the window closes. The page alone cannot distinguish closing from a reload.
+ * @param isDecided whether the user has chosen to discard unsaved changes. Until then, a page with unsaved changes keeps
+ * its basket
  */
 export function letPageLeave(window: BrowserWindow, isDecided: () => boolean): void {
   let hasLeft = false

@@ -25,7 +25,7 @@ export function setMenu(options: MenuOptions): void {
   build()
 }
 
-/** Gives fields and selected text the menu of the right mouse button that a browser has, and Electron lacks. */
+/** Adds a browser-style context menu for fields and selected text, which Electron lacks. */
 export function offerEditing(window: BrowserWindow): void {
   window.webContents.on('context-menu', (_event, { isEditable, selectionText }) => {
     const items = editItems().filter(({ role }) => isEditable || (role === 'copy' && selectionText !== ''))
@@ -135,13 +135,13 @@ function undoItems(onMac: boolean): MenuItemConstructorOptions[] {
   ]
 }
 
-/** The role would select the page's text, where the key selects the hall editor's seats. */
+/** The built-in role would select the page's text, whereas the shortcut selects seats in the hall editor. */
 const asKeyOfPage = (item: MenuItemConstructorOptions): MenuItemConstructorOptions =>
   item.role === 'selectAll'
     ? { label: item.label ?? '', click: (_item, window) => pressControlAnd('A', window) }
     : item
 
-/** The item does what its key does: in a text field, and in the hall editor, which has an undo of its own. */
+/** Sends the item's shortcut to the page, so that it works both in text fields and in the hall editor, which has its own undo. */
 function pressControlAnd(keyCode: string, window: Electron.BaseWindow | undefined): void {
   for (const type of ['keyDown', 'keyUp'] as const)
     contentsOf(window)?.sendInputEvent({ type, keyCode, modifiers: ['control'] })

@@ -8,10 +8,11 @@ import { applicationName } from './dialogs'
 import { atEnd, end, isEnding } from './ending'
 
 /**
- * Ends an application that can draw no window, so that no unseen process keeps the data folder. Whoever started it tries
- * again without the graphics card, and then opens the browser. Where the system started it directly, it does both itself.
+ * Exits when no window can be rendered, so that an invisible process does not keep the data folder locked. The launcher
+ * then retries without graphics acceleration, and falls back to the browser. If the system started the application
+ * directly, it does both itself.
  *
- * @param browserHost the browser host's script with its flags
+ * @param browserHost the browser host's script and its flags
  */
 export function giveUpWindows(why: string, browserHost: readonly string[], log: Log): void {
   if (isEnding()) return

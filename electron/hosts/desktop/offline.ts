@@ -2,8 +2,8 @@ import { app } from 'electron'
 import { platform } from '../../platform/os'
 
 /**
- * Keeps Chromium from contacting any server by itself, such as for dictionaries, components or a proxy's script. Mail,
- * updates and the cluster go through Node, which these switches do not touch. Call this before Electron is ready.
+ * Stops Chromium from making background requests, such as for dictionaries, components or a proxy script. Email, updates
+ * and the cluster go through Node, which these switches do not affect. Call this before Electron is ready.
  */
 export function keepChromiumOffline(): void {
   app.commandLine.appendSwitch('no-proxy-server')

@@ -5,10 +5,10 @@ import type { Flags } from '../launch/flags'
 import { refuseOtherPages } from '../launch/launch'
 
 /**
- * Takes Electron's lock on the data folder. If another instance has it, that one opens a window in answer.
+ * Acquires Electron's lock on the data folder. If another instance holds it, that instance opens a window instead.
  *
- * @returns whether this process is to run the application
- * @throws a sentence if the other instance opens no window for this start
+ * @returns whether this process should run the application
+ * @throws a user-facing error if the other instance will not open a window for this launch
  */
 export async function isOnlyInstance(flags: Flags): Promise<boolean> {
   while (!app.requestSingleInstanceLock()) {
@@ -17,7 +17,7 @@ export async function isOnlyInstance(flags: Flags): Promise<boolean> {
       if (other) refuseOtherPages(other, flags)
       return false
     }
-    // An instance that is ending gives the lock back in a moment.
+    // An instance that is shutting down will release the lock shortly.
     await delay(100)
   }
   return true

@@ -1,12 +1,12 @@
 import { shell } from 'electron'
 import { platform } from '../../platform/os'
 
-/** On a busy computer, the search for a program takes many seconds. Nothing waits for a success. */
+/** Finding a program can take many seconds on a busy computer. The long timeout does not delay a successful open. */
 const failsWithinMs = 60_000
 
-/** Opens a file or a folder in the program that the system has for it. @returns false if it has none */
+/** Opens a file or a folder in the system's default program. @returns false if there is none */
 export async function openPath(path: string): Promise<boolean> {
-  // On Linux, Electron never tells what became of it.
+  // On Linux, Electron never reports the outcome.
   return platform.name === 'linux'
     ? platform.session.open(path, failsWithinMs)
     : (await shell.openPath(path)) === ''

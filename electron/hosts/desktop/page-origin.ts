@@ -2,7 +2,7 @@ import { type CustomScheme, type IpcMainEvent, protocol } from 'electron'
 import type { PageFiles } from '../../application/web/serving/page-files'
 import { SECURITY_HEADERS } from '../../application/web/serving/security-headers'
 
-/** The page has an origin of its own: `file:` would have shared one with every file of the computer. */
+/** The page has its own origin. With `file:`, it would share one with every file on the computer. */
 export const PAGE_ORIGIN = 'app://box-office'
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`
 
@@ -12,7 +12,7 @@ export const PAGE_SCHEME: CustomScheme = {
   privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true },
 }
 
-/** Whether an address lies in the page's origin. */
+/** Whether a URL belongs to the page's origin. */
 export function isOfPage(url: string): boolean {
   return url.startsWith(`${PAGE_ORIGIN}/`)
 }
@@ -25,7 +25,7 @@ export function isFromOurPage(
   return senderFrame !== null && senderFrame === sender.mainFrame && isOurs(senderFrame.url)
 }
 
-/** Answers `app://box-office/…` with the files of the built page, and nothing else. */
+/** Serves the files of the built page, and nothing else, at `app://box-office/…`. */
 export function servePageFiles(files: PageFiles): void {
   protocol.handle(PAGE_SCHEME.scheme, async ({ url, method }) => {
     const file = isOfPage(url) && method === 'GET' ? await files.get(new URL(url).pathname) : undefined

@@ -5,7 +5,7 @@ import { isFromOurPage } from './page-origin'
 import { saveAs } from './save-as'
 import { desktopText } from './users-choice'
 
-/** Prints a page at its request, or renders it as a PDF that the page then hands over (documents.ts). */
+/** Prints a page on request, or renders it as a PDF that the page then downloads (documents.ts). */
 export function printPages(isOurs: (url: string) => boolean, log: Log): void {
   const answer = (channel: string, work: (page: WebContents, log: Log, heading: unknown) => unknown) =>
     ipcMain.handle(channel, (event, heading) => {
@@ -20,7 +20,7 @@ export function printPages(isOurs: (url: string) => boolean, log: Log): void {
   answer('ticketcd:print', print)
 }
 
-/** Opens the system's print dialog. Where that leads to no paper, it says so and offers a PDF. */
+/** Opens the system print dialog. If printing fails, tells the user and offers a PDF. */
 async function print(page: WebContents, log: Log, heading: unknown): Promise<void> {
   const hasPrinter = (await page.getPrintersAsync()).length > 0
   const problem = hasPrinter ? await printInDialog(page) : 'no printer'
@@ -40,7 +40,7 @@ function nameFrom(heading: unknown): string {
 /** @returns what went wrong, unless the page was printed or the user cancelled */
 function printInDialog(page: WebContents): Promise<string | undefined> {
   return new Promise(resolve =>
-    // Electron 41 shows no dialog unless it is told which size of paper to begin with.
+    // Electron 41 shows no dialog unless it is given an initial paper size.
     page.print({ usePrinterDefaultPageSize: true, printBackground: true }, (isTaken, why) =>
       resolve(isTaken || /cancel/i.test(why) ? undefined : why),
     ),

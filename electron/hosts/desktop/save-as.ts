@@ -11,7 +11,8 @@ import { desktopText } from './users-choice'
 let lastFolder: string | undefined
 
 /**
- * Asks where to keep a file, until it is written or the user cancels. The page says which: in GTK's dialog, Enter can cancel.
+ * Asks where to save a file, repeating until it is written or the user cancels. The page shows the outcome, because Enter
+ * can cancel GTK's dialog.
  * @returns whether it was written
  */
 export async function saveAs(page: WebContents, name: string, content: Buffer, log: Log): Promise<boolean> {
@@ -36,7 +37,7 @@ export async function saveAs(page: WebContents, name: string, content: Buffer, l
   }
 }
 
-/** @returns the chosen file, with the ending of its kind, and whether the system has asked about replacing it */
+/** @returns the chosen path with the right extension, and whether the system has already confirmed overwriting it */
 async function askWhere(page: WebContents, name: string) {
   const ending = extname(name).slice(1)
   const options: Electron.SaveDialogOptions = {
@@ -47,7 +48,7 @@ async function askWhere(page: WebContents, name: string) {
   const window = windowOf(page)
   const answer = await (window ? dialog.showSaveDialog(window, options) : dialog.showSaveDialog(options))
   if (answer.canceled) return undefined
-  // Linux's dialog adds no ending, and not every one of its kinds asks before it replaces a file.
+  // Linux dialogs do not add an extension, and not all of them ask before overwriting a file.
   const hasEnding = answer.filePath.toLowerCase().endsWith(`.${ending}`)
   return {
     path: hasEnding ? answer.filePath : `${answer.filePath}.${ending}`,

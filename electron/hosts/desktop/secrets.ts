@@ -8,7 +8,7 @@ interface Keyring {
   decrypt(sealed: Buffer): string | Promise<string>
 }
 
-/** Electron 42 brought the asynchronous functions, which also read what the older ones wrote. */
+/** Electron 42 added the asynchronous functions, which can also read data written by the older ones. */
 async function keyring(): Promise<Keyring> {
   await app.whenReady()
   if (typeof safeStorage.encryptStringAsync === 'function')
@@ -40,7 +40,7 @@ export const systemSecrets: SecretStore = {
   open: async sealed => (await keyring()).decrypt(Buffer.from(sealed, 'base64')),
 }
 
-/** On Linux, Chromium falls back to its public password when no keyring answers, and then begins its result with `v10`. */
+/** On Linux, Chromium falls back to its public password when no keyring is available, and then prefixes its output with `v10`. */
 async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
   if (platform.name !== 'linux') return false
   if (safeStorage.getSelectedStorageBackend() === 'basic_text') return true
@@ -48,8 +48,8 @@ async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
 }
 
 /**
- * Chromium names its entry in the keyring after the application, shortly before it is ready. Up to 0.10.0, a checkout
- * ran under the name "Electron", and its secrets open only with that entry.
+ * Shortly before it is ready, Chromium names its keyring entry after the application. Up to 0.10.0, a checkout ran under
+ * the name "Electron", and its secrets can only be decrypted with that entry.
  */
 export function keepKeyringEntry(): void {
   if (app.isPackaged) return

@@ -1,13 +1,14 @@
 import { app } from 'electron'
 
 /**
- * Keeps in touch with the installed command or `npm start`, if that started this process (electron/platform/installation/desktop.ts). The command
- * opens the browser when Electron ends before it has shown a window or begun an orderly end.
+ * Communicates with the installed command or `npm start`, if that launched this process
+ * (electron/platform/installation/desktop.ts). The command falls back to the browser if Electron exits before showing a
+ * window or starting an orderly shutdown.
  */
 export function answerStarter(): void {
   const sayUp = () => void (process.connected && process.send?.('up'))
   app.on('browser-window-created', (_event, window) => window.once('show', sayUp))
   app.once('will-quit', sayUp)
-  // Whoever kills the command means the application.
+  // Killing the command should stop the application too.
   process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'))
 }

@@ -4,7 +4,7 @@ import { offer } from './dialogs'
 import { isEnding } from './ending'
 import { desktopText } from './users-choice'
 
-/** The page saves a hall plan at once when it is asked to close. A healthy cluster needs less than this. */
+/** The page saves a hall plan immediately when asked to close. This is long enough on a healthy cluster. */
 const savingMs = 1_000
 
 const question = () => ({
@@ -13,9 +13,9 @@ const question = () => ({
 })
 
 /**
- * Asks before a page with an unsaved form or hall plan is closed or loaded again, which Electron would refuse in silence.
- * When the application ends, nobody is asked.
- * @returns a function that says whether the user has chosen to leave
+ * Asks for confirmation before closing or reloading a page with an unsaved form or hall plan, which Electron would
+ * silently block. There is no prompt during shutdown.
+ * @returns a function that reports whether the user has chosen to leave
  */
 export function askAboutUnsaved(window: BrowserWindow): () => boolean {
   const page = window.webContents

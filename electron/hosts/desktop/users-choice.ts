@@ -9,12 +9,12 @@ const choice = z.object({ language: z.string(), theme: z.enum(['light', 'dark', 
 
 let language = systemLanguage
 
-/** The words of menus and dialogs in the screen's language; before a page has named one, in the computer's. */
+/** The text for menus and dialogs in the page's language, or in the computer's until a page reports one. */
 export const desktopText = () => catalogues[language].desktopText
 
 export const usersChoice = new EventEmitter<{ language: [] }>()
 
-/** Gives menus and dialogs the language and the theme that a page has named last. */
+/** Applies the language and theme last reported by a page to menus and dialogs. */
 export function followUsersChoice(): void {
   ipcMain.on('ticketcd:shows-as', (event, said) => {
     const { data } = choice.safeParse(said)

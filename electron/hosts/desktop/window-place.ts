@@ -23,7 +23,7 @@ export const SMALLEST = { width: 960, height: 600 }
 
 const pathIn = (dataDir: string) => join(dataDir, 'window.json')
 
-/** Where the next window goes: beside an open one or where the last one was, if that is on a screen, else in the middle. */
+/** Positions the next window near an open one or where the last one was, or centres it if that position is off screen. */
 export function nextPlace(dataDir: string): { bounds: Partial<Rectangle>; maximized: boolean } {
   const last = besideOpenWindow() ?? lastPlace(dataDir)
   if (!last) return { bounds: clipped(USUAL), maximized: false }
@@ -44,11 +44,12 @@ export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log):
     }
   }
   window.on('close', save)
-  // A page that closes itself, as after Quit's question, sends only this event. Electron's types lack it.
+  // A page that closes itself, for example after the quit prompt, fires only this event. It is missing from Electron's
+  // types.
   window.webContents.on('close' as 'destroyed', save)
 }
 
-/** A further window leaves the title bar and an edge of the one below it in view. */
+/** Offsets a new window so that the title bar and one edge of the window below stay visible. */
 function besideOpenWindow(): (Rectangle & { maximized: boolean }) | undefined {
   const below = BrowserWindow.getFocusedWindow()?.getNormalBounds()
   if (!below) return undefined

@@ -13,7 +13,7 @@ export interface DesktopWindowOptions {
   url: string
   preload: string
   dataDir: string
-  /** The window fills the screen and cannot be left, for the audience. */
+  /** Runs the window as a full-screen kiosk that customers cannot exit. */
   isKiosk: boolean
   log: Log
 }
@@ -21,7 +21,10 @@ export interface DesktopWindowOptions {
 /** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
 const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
 
-/** Opens a window of this terminal. The window stays hidden until its page is drawn; if it cannot be, `giveUp` is told why. */
+/**
+ * Opens a window for this terminal. It stays hidden until its page has rendered; if that fails, `giveUp` is called with
+ * the reason.
+ */
 export function openWindow(
   { url, preload, dataDir, isKiosk, log }: DesktopWindowOptions,
   giveUp: (why: string) => void,

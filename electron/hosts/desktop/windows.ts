@@ -7,9 +7,9 @@ import { desktopText } from './users-choice'
 import { openWindow, type DesktopWindowOptions } from './window'
 
 /**
- * Opens the first window, and another whenever the menu, a link or a second start asks for one.
+ * Opens the first window, and another whenever the menu, a link or a second launch requests one.
  *
- * @param giveUp is told why no window can be drawn any more
+ * @param giveUp called with the reason when windows can no longer be rendered
  * @returns a function that opens another window
  */
 export function openWindows(options: DesktopWindowOptions, giveUp: (why: string) => void): (url?: string) => void {
@@ -26,7 +26,7 @@ export function openWindows(options: DesktopWindowOptions, giveUp: (why: string)
       })
     })
   }
-  // The menu would let a guest open the data folder.
+  // The menu would let a customer open the data folder.
   if (isKiosk) Menu.setApplicationMenu(null)
   else
     setMenu({
@@ -35,9 +35,9 @@ export function openWindows(options: DesktopWindowOptions, giveUp: (why: string)
       openWindow: () => open(),
       developing: !app.isPackaged,
     })
-  // A start with --window never opens a window of the staff's. That start says why.
+  // A launch with --window never opens a staff window. The second process reports the reason.
   app.on('second-instance', (_event, args = []) => args.includes('--window') === isKiosk && open())
-  // On a Mac, a click on the Dock starts no second process.
+  // On a Mac, clicking the Dock icon does not start a second process.
   app.on('activate', () => BrowserWindow.getAllWindows().length === 0 && open())
   open()
   return open

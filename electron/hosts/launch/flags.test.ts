@@ -5,7 +5,7 @@ import { defaultDataDir } from '../../cluster/data-folder'
 import { answerTo, FlagFailure, parseFlags, USAGE } from './flags'
 
 describe('the command line', () => {
-  it('needs nothing', () => {
+  it('requires no flags', () => {
     expect(parseFlags([])).toEqual({
       headless: false,
       window: false,
@@ -17,7 +17,7 @@ describe('the command line', () => {
     })
   })
 
-  it('takes every flag', () => {
+  it('accepts every flag', () => {
     const args = ['--headless', '--window', '--data-dir', 'till', '--port=4711', '--demo', '--nodes', '5']
     expect(parseFlags([...args, '--endpoints', 'http://10.0.0.1:2379, https://[::1]:2379'])).toEqual({
       headless: true,
@@ -30,7 +30,7 @@ describe('the command line', () => {
     })
   })
 
-  it('leaves Chromium’s own switches to it, in Electron', () => {
+  it('ignores Chromium’s own switches in Electron', () => {
     const args = [
       '--no-sandbox',
       '--inspect=0',
@@ -60,7 +60,7 @@ describe('the command line', () => {
     [['--port='], '--port takes a number up to 65535, not "".'],
     [['--nodes', '2'], '--nodes takes 1, 3 or 5, not "2".'],
     [['--headless=yes'], '--headless takes no value.'],
-  ])('answers %j with one sentence', (args, sentence) => {
+  ])('rejects %j with a one-sentence message', (args, sentence) => {
     const failure = (() => {
       try {
         return parseFlags(args)
@@ -76,7 +76,7 @@ describe('the command line', () => {
   })
 })
 
-it('answers --version and --help whatever stands beside them, and nothing else', () => {
+it('responds only to --version and --help, regardless of other flags', () => {
   expect(answerTo(['--nodes', '2', '--version'])).toBe(version)
   expect(answerTo(['--frob', '--help'])).toBe(USAGE)
   expect(answerTo(['--demo'])).toBeUndefined()

@@ -9,17 +9,17 @@ import { FlagFailure, readOptions } from './options'
 
 export { FlagFailure }
 
-/** What the person who starts the application may choose. */
+/** The application's start-up options. */
 export interface Flags {
   headless: boolean
-  /** The pages are the kiosk, on the full screen. */
+  /** Show the full-screen kiosk instead of the staff pages. */
   window: boolean
   dataDir: string
   /** The browser host's port. 0 reuses the last port, or picks a free one. */
   port: number
-  /** The cluster access details that were given at this start. */
+  /** The cluster connection details given for this launch. */
   cluster: ClusterAccess
-  /** The code of an invitation. */
+  /** An invitation code. */
   join?: string | undefined
   demo: boolean
   /** How many nodes the embedded cluster has. */
@@ -41,7 +41,7 @@ ${accessHelp}
 
 For audit, backup, restore, report, query and other commands: ${cliCommand()} help`
 
-/** The answer to `--version` or `--help`. A host that has one prints it and starts nothing. */
+/** The output for `--version` or `--help`. If there is any, the host prints it and starts nothing. */
 export function answerTo(args: readonly string[]): string | undefined {
   if (args.includes('--version')) return version
   return args.includes('--help') ? USAGE : undefined
@@ -81,7 +81,7 @@ const OPTIONS = {
   nodes: { type: 'string', default: '3' },
 } as const
 
-/** Our flags with their values, without the switches and the folder that Electron's command line has beside them. */
+/** Our flags and their values, without the switches and folder that are also on Electron's command line. */
 export function ownArguments(args: readonly string[]): string[] {
   const { values } = readOptions(args.filter(isOurs), OPTIONS)
   return Object.entries(values).flatMap(([name, value]) =>

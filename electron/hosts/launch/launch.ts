@@ -20,16 +20,16 @@ import type { Log } from '../../platform/logging/log'
 import { serveOrders } from '../../platform/processes/control'
 import type { Flags } from './flags'
 
-/** The data folder is ours and the log is open. */
+/** The result of a launch in which this process owns the data folder and has opened the log. */
 export interface Launch {
   outcome: 'owned'
   log: Log
   folder: OwnedFolder
   /** Starts the application, and records its cluster in the data folder as soon as that is known. */
   start(files?: PageFiles): App
-  /** Makes later starts wait for this run's end. Call it before the pages are gone. */
+  /** Makes later launches wait for this run to end. Call it before the pages close. */
   sayEnding(): Promise<void>
-  /** Ends the application, if it was started, and gives the data folder back. */
+  /** Stops the application, if it was started, and releases the data folder. */
   close(): Promise<void>
 }
 
@@ -39,15 +39,15 @@ export interface RunningInstance {
   record: RunRecord
 }
 
-/** How long to wait for a starting process to publish its address, or for an ending one to be gone. */
+/** How long to wait for a starting process to publish its address, or for a stopping one to exit. */
 const PATIENCE_MS = 30_000
 
 /**
- * Claims the data folder for this process and opens its log, or finds the process that has it.
+ * Claims the data folder for this process and opens its log, or finds the process that owns it.
  *
- * @param secrets the system's keyring, where the host has one
- * @param printers the system's printers, where the host can print on them
- * @throws DataFolderFailure, AccessFailure and other errors whose message is a sentence.
+ * @param secrets the system's keyring, if the host has one
+ * @param printers the system's printers, if the host can use them
+ * @throws DataFolderFailure, AccessFailure and other errors with a user-facing message
  */
 export async function launch(
   flags: Flags,
@@ -75,7 +75,7 @@ export async function launch(
   }
 }
 
-/** @throws if the running application's pages would be the staff's in the foyer, or the audience's for the staff */
+/** @throws if a kiosk launch would show the running application's staff pages, or vice versa */
 export function refuseOtherPages({ pid, isWindow = false }: RunRecord, { dataDir, window }: Flags): void {
   if (isWindow === window) return
   throw new Error(
@@ -138,11 +138,11 @@ async function launchIn(
         version,
         log,
       })
-      // The host reports a start that fails.
+      // The host reports start-up failures.
       if (demo) app.ready.then(() => folder.publish({ isLoadingDemo: undefined })).catch(() => {})
       return app
     },
-    // On a full disk, a later start just is not warned.
+    // If the disk is full, a later launch simply gets no warning.
     sayEnding: () => folder.publish({ isEnding: true }).catch(() => {}),
     async close() {
       commands.close()

@@ -2,7 +2,7 @@ import { type ParseArgsConfig, parseArgs } from 'node:util'
 
 export type FlagDefinitions = NonNullable<ParseArgsConfig['options']>
 
-/** Flags by their names, without the dashes. */
+/** Flag values by name, without the dashes. */
 export type FlagValues = Readonly<Record<string, string | boolean | undefined>>
 
 /** An invalid command line. The message is for the user. */
@@ -10,10 +10,10 @@ export class FlagFailure extends Error {
   override readonly name = 'FlagFailure'
 }
 
-/** Whether a word after a flag is the next flag. `-1` is a value, which the flag's reader refuses in its own words. */
+/** Whether the argument after a flag is another flag. `-1` counts as a value, so that the flag's own parser can reject it. */
 const isFlag = (word: string) => /^-[^\d.]/.test(word)
 
-/** Splits a command line into flags and other words. @throws FlagFailure for an unknown flag, or one that is misused */
+/** Splits a command line into flags and positional arguments. @throws FlagFailure for an unknown or misused flag */
 export function readOptions(
   args: readonly string[],
   options: FlagDefinitions,
@@ -28,7 +28,7 @@ export function readOptions(
     if (type === 'string' && (value === undefined || (!inlineValue && isFlag(value))))
       throw new FlagFailure(`${rawName} needs a value.`)
   }
-  // A script's unset variable would name the folder that it runs in.
+  // An unset variable in a script would otherwise select the current directory.
   if (values['data-dir'] === '') throw new FlagFailure('--data-dir needs a value.')
   return { values: values as FlagValues, positionals }
 }

@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises'
 
-/** How much this process may still write to the disk of a folder. */
+/** The free space available to this process on a folder's disk. */
 export async function freeBytes(folder: string): Promise<number> {
   const { bavail, bsize } = await statfs(folder)
   return bavail * bsize

@@ -9,22 +9,22 @@ import { rewriteLines } from './rewrite-lines'
 
 /** A file of JSON lines. */
 export interface JournalFile<Line> {
-  /** On return the line survives a crash of this process. It reaches the disk a moment later, or on `sync`. */
+  /** Once this returns, the line survives a process crash. It is flushed to disk shortly afterwards, or on `sync`. */
   append(line: Line): void
-  /** Resolves when every line so far is on disk, where a power cut cannot take it back. */
+  /** Resolves when every line so far is on disk and safe from a power cut. */
   sync(): Promise<void>
-  /** As `rewriteLines`. Lines may be appended meanwhile; a `sync` then waits until they are in the new file. */
+  /** Like `rewriteLines`. Lines can be appended during the rewrite; `sync` then waits until they are in the new file. */
   rewrite(edit: (line: Line) => Line): Promise<void>
   close(): Promise<void>
 }
 
-/** Lines that nobody waits for go to the disk together, after this time. */
+/** Without an explicit `sync`, lines are flushed in a batch after this delay. */
 const syncAfterMs = 100
 
-/** Opens (or makes) the file at `path` for more lines. */
+/** Opens the file at `path` for appending, creating it if necessary. */
 export async function openJournalFile<Line>(path: string): Promise<JournalFile<Line>> {
   let file = await open(path, 'a', 0o600)
-  /** A write that failed may have left half a line; the next one begins on a line of its own. */
+  /** A failed write may have left a partial line, so the next write starts on a new line. */
   let torn = false
   let due: NodeJS.Timeout | undefined
   let rewriting: { done: Promise<void>; held: Line[] } | undefined
@@ -42,14 +42,14 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
     if (rewriting) return void rewriting.held.push(line)
     const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
     torn = true
-    // Unlike `writeSync`, this throws if a nearly full disk takes only a part of the line.
+    // Unlike `writeSync`, this throws if a nearly full disk accepts only part of the line.
     writeFileSync(file.fd, text)
     torn = false
-    // A disk that fails is reported by the next flush that somebody waits for.
+    // A disk failure is reported by the next flush that is awaited.
     due ??= setTimeout(() => sync().catch(() => {}), syncAfterMs).unref()
   }
 
-  /** Windows replaces no file that is open. */
+  /** Windows cannot replace an open file. */
   async function whileClosed(work: () => Promise<void>, held: Line[]): Promise<void> {
     try {
       await file.close()
@@ -78,10 +78,10 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
 }
 
 /**
- * Reads a journal's lines; a missing file has none. Skips lines that are not JSON, including a last line
- * that is still being written.
- * @param start the first byte of the line to begin with
- * @throws Error at a line with a `v` above 1, which a later release uses to mark lines that must not be skipped
+ * Reads a journal's lines, treating a missing file as empty. Skips lines that are not JSON, including a last line that is
+ * still being written.
+ * @param start the byte offset of the first line to read
+ * @throws Error on a line with `v` above 1, which later releases use to mark lines that must not be skipped
  */
 export async function* linesOf<Line>(path: string, log?: Log, start = 0): AsyncGenerator<Line> {
   if (!existsSync(path)) return
@@ -109,7 +109,7 @@ export async function* linesOf<Line>(path: string, log?: Log, start = 0): AsyncG
   }
 }
 
-/** Closes the file also for a reader that stops early. */
+/** Closes the file even if the reader stops early. */
 async function* textsOf(path: string, start: number): AsyncGenerator<string> {
   const input = createReadStream(path, { start })
   try {
@@ -119,7 +119,7 @@ async function* textsOf(path: string, start: number): AsyncGenerator<string> {
   }
 }
 
-/** Cuts off the line that a crash tore, so that the next one begins on a line of its own. */
+/** Truncates a partial line left by a crash, so that the next write starts on a new line. */
 export async function cutTornLine(path: string, log: Log): Promise<void> {
   let torn: { bytes: Buffer; start: number } | undefined
   for await (torn of linesBackwards(path)) break

@@ -2,13 +2,13 @@ import type { z } from 'zod'
 import { readFile } from '../os/file-system'
 import { writeWhole } from './write-whole'
 
-/** Puts `value` at `path` whole or not at all, also when the machine stops meanwhile. Readable by the owner only. */
+/** Writes `value` to `path` atomically, even if the machine stops partway through. Readable by the owner only. */
 export const writeJsonFile = (path: string, value: unknown): Promise<void> =>
   writeWhole(path, `${JSON.stringify(value, undefined, 2)}\n`)
 
 /**
- * @returns undefined when there is no such file.
- * @throws SyntaxError or ZodError when the file is not what it should be, and the file system's errors.
+ * @returns undefined if the file does not exist
+ * @throws SyntaxError or ZodError if its content is invalid, and file system errors
  */
 export async function readJsonFile<T extends z.ZodType>(
   path: string,

@@ -5,8 +5,8 @@ const partBytes = 256 * 1024
 const newline = 0x0a
 
 /**
- * Reads a file's lines from the last to the first, each with the place of its first byte. The first that it yields is what
- * follows the last line break, and so is empty in a whole file. A missing file has none.
+ * Reads a file's lines from last to first, each with its byte offset. The first item is the text after the last line
+ * break, which is empty in a complete file. A missing file yields nothing.
  */
 export async function* linesBackwards(path: string): AsyncGenerator<{ bytes: Buffer; start: number }> {
   if (!existsSync(path)) return

@@ -4,9 +4,9 @@ import { dirname } from 'node:path'
 import { rename, rm, syncFolder } from '../os/file-system'
 
 /**
- * Replaces a file of JSON lines by one with edited lines, unless none has changed. A power cut leaves the old file or
- * the new one. Lines that are not JSON are left out, as every reader skips them.
- * @param withoutWriter runs the last, short part of the work while nobody appends to the file
+ * Atomically replaces a file of JSON lines with an edited version, unless no line has changed. A power cut leaves either
+ * the old file or the new one. Lines that are not JSON are dropped, since every reader skips them.
+ * @param withoutWriter runs the short final step while appends are paused
  */
 export async function rewriteLines<Line>(
   path: string,

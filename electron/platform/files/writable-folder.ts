@@ -4,8 +4,8 @@ import { Refusal } from '#shared/contract/refusals'
 import { mkdir } from '../os/file-system'
 
 /**
- * Makes a folder that a person has named, if it is missing, and tries to write to it. It never makes the parents:
- * a mistyped path, or one on a drive that is not connected, would end up on the computer's own disk.
+ * Creates a user-specified folder if it is missing, and checks that it is writable. Never creates parent folders, or a
+ * mistyped path or one on a disconnected drive would end up on the local disk.
  * @throws Refusal `FOLDER_UNWRITABLE`
  */
 export async function requireWritable(folder: string): Promise<void> {
@@ -21,7 +21,7 @@ export async function requireWritable(folder: string): Promise<void> {
   }
 }
 
-/** Where a path that does not exist leaves the folders that do. */
+/** The first folder along a path that does not exist. */
 async function firstMissing(path: string): Promise<string> {
   const parent = dirname(path)
   if (parent === path) return path

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { writeScript } from '../../cluster/etcd/local/obtain/stand-ins'
 import { runDesktop } from './desktop'
 
-/** Runs a program in Electron's place, which prints these lines and ends. e2e/desktop starts the real one. */
+/** Runs a fake Electron that prints these lines and exits. e2e/desktop starts the real one. */
 async function afterSaying(lines: string[], status: number) {
   const folder = mkdtempSync(join(tmpdir(), 'desktop-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -19,7 +19,7 @@ async function afterSaying(lines: string[], status: number) {
   }
 }
 
-describe.skipIf(process.platform === 'win32')('what Electron says (Windows runs no shell script)', () => {
+describe.skipIf(process.platform === 'win32')('Electron’s output (Windows cannot run shell scripts)', () => {
   it('is shown, except for its errors about D-Bus', async () => {
     const noise = [
       '[71:0104/150412.118:ERROR:dbus/bus.cc:408] Failed to connect to the bus',
@@ -46,11 +46,11 @@ describe.skipIf(process.platform === 'win32')('what Electron says (Windows runs 
       '[7:0104/1.2:ERROR:ozone_platform_x11.cc:250] Missing X server or $DISPLAY',
       /DISPLAY.*graphical desktop/,
     ],
-  ])('gives the remedy, without a second try: %s', async (line, remedy) => {
+  ])('leads to a suggested fix, without a retry: %s', async (line, remedy) => {
     expect(await afterSaying([line], 127)).toEqual({ outcome: expect.stringMatching(remedy), shown: [line] })
   })
 
-  it('comes twice if the cause is unknown, because of the try without the graphics card', async () => {
+  it('appears twice if the cause is unknown, because of the retry without graphics acceleration', async () => {
     expect(await afterSaying(['Something else'], 3)).toEqual({
       outcome: expect.stringMatching(/^Electron exited with status 3\./),
       shown: ['Something else', expect.stringContaining('without the graphics card'), 'Something else'],

@@ -14,17 +14,17 @@ export function ownDesktop(): string | undefined {
   return isPacked() && existsSync(program) ? program : undefined
 }
 
-/** How Electron ended without a window, and the last that it wrote to stderr. */
+/** How Electron exited without showing a window, and its last output on stderr. */
 interface WindowFailure {
   how: string
   said: string
 }
 
 /**
- * Runs the desktop application to its end, for the installed command and for `npm start`. If it shows no window for an
- * unknown reason, it gets a second try without the graphics card.
- * @param sandboxRemedy ends the sentence "For the desktop window, …"
- * @returns its exit status, or one line on why it has no window and how to get one
+ * Runs the desktop application until it exits, for the installed command and for `npm start`. If no window appears and
+ * the cause is unknown, retries without graphics acceleration.
+ * @param sandboxRemedy completes the sentence "For the desktop window, …"
+ * @returns its exit status, or one line explaining why there is no window and how to fix that
  */
 export async function runDesktop(
   program: string,
@@ -54,8 +54,8 @@ function knownCause(said: string, sandboxRemedy: string): string | undefined {
 }
 
 /**
- * Only a try shows whether libraries, sandbox and display work. So the application sends a message once it is up
- * (electron/hosts/desktop/starter.ts), and an end without one is a failed start.
+ * The only way to check that the libraries, sandbox and display work is to launch the application. It sends a message
+ * once it is up (electron/hosts/desktop/starter.ts), so exiting without one means that it failed to start.
  */
 async function tryDesktop(program: string, args: readonly string[]): Promise<number | WindowFailure> {
   let wasUp = false
@@ -84,7 +84,7 @@ const dbusNoise = /^\[[\d:/.]+:ERROR:dbus\/\w+\.cc:\d+\]/
 
 /**
  * Copies Electron's stderr to ours, without the noise.
- * @returns a function for when Electron has ended, which stops copying and gives the last lines
+ * @returns a function to call after Electron exits, which stops copying and returns the last lines
  */
 function passOn(stderr: Readable): () => Promise<string> {
   let said = ''
@@ -104,7 +104,7 @@ function passOn(stderr: Readable): () => Promise<string> {
 
 function switches(): string[] {
   const given = process.env.TICKETCD_ELECTRON_FLAGS?.match(/\S+/g) ?? []
-  // Chromium refuses to run as root with its sandbox.
+  // Chromium refuses to run as root with the sandbox enabled.
   return process.getuid?.() === 0 ? ['--no-sandbox', ...given] : given
 }
 

@@ -7,19 +7,20 @@ export interface ProcessExit {
   /** The exit status, or 1 after a signal. */
   status: number
   signal: NodeJS.Signals | null
-  /** Somebody told the program to stop. */
+  /** Whether the program was asked to stop. */
   wasStopped: boolean
 }
 
 /**
- * Waits for a program that runs in this process's place, and passes our signals on to it meanwhile.
- * @throws when it cannot be started
+ * Waits for a program that runs in place of this process, forwarding our signals to it.
+ * @throws if it cannot be started
  */
 export async function handOver(child: ChildProcess): Promise<ProcessExit> {
   let wasStopped = false
   function passOn(signal: NodeJS.Signals): void {
     wasStopped = true
-    // A terminal sends its Ctrl+C to the child itself. Windows also tells it that the console closes, which no program can.
+    // A console sends Ctrl+C directly to the child. Windows also notifies the child when the console closes, an event
+    // that cannot be forwarded.
     const reachesChild =
       signal === 'SIGINT' ? process.stdin.isTTY : signal === 'SIGHUP' && platform.name === 'windows'
     if (!reachesChild) child.kill(signal)

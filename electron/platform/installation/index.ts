@@ -5,13 +5,13 @@ import { platform } from '../os'
 /** The name of the command, the package and the window class. */
 export const programName = 'ticketcd-box-office'
 
-/** What Windows and macOS know the application by. */
+/** The application's identifier on Windows and macOS. */
 export const applicationId = 'org.ticketcd.box-office'
 
-/** What a person types to start the application here. The installed command sets the variable; a checkout does not. */
+/** The command that users type to start the application. The installed command sets the variable; a checkout does not. */
 export const startCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm start --'
 
-/** What a person types before a subcommand such as `audit`. */
+/** The command that users type before a subcommand such as `audit`. */
 export const cliCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm run cli --'
 
 /** The folder of a package that holds its own Node and etcd. */
@@ -21,15 +21,15 @@ export const runtimeFolder = 'runtime'
 export const desktopFolder = 'desktop'
 
 /**
- * Whether this process is the command of one of our packages, or the desktop application that such a command has started
- * and can start again. npm, a checkout and the installers of Windows and macOS are neither.
+ * Whether this process is the command from one of our packages, or a desktop application that such a command started and
+ * can restart. False for npm, a checkout, and the Windows and macOS installers.
  */
 export function isPacked(): boolean {
   const folder = basename(dirname(process.execPath))
   return folder === runtimeFolder || (folder === desktopFolder && process.send !== undefined)
 }
 
-/** The program and the script that start the update in `folder`. On Windows, that program stays the installed one. */
+/** The executable and script that start the update in `folder`. On Windows, the originally installed executable is reused. */
 export const commandIn = (folder: string): [node: string, script: string] => [
   platform.locations.keepsProgramPath
     ? process.execPath
@@ -38,9 +38,9 @@ export const commandIn = (folder: string): [node: string, script: string] => [
 ]
 
 /**
- * Puts the etcd that came with the application first on the PATH. A package has it beside `out`, and the Windows installer
- * beside the program.
- * @param scripts the folder of the build's entries
+ * Puts the bundled etcd first on the PATH. It is next to `out` in a package, and next to the executable in a Windows
+ * installation.
+ * @param scripts the folder of the build's entry points
  */
 export function preferOwnEtcd(scripts: string): void {
   const folders = [join(scripts, '..', '..'), dirname(process.execPath)].map(root =>
@@ -49,17 +49,17 @@ export function preferOwnEtcd(scripts: string): void {
   process.env.PATH = [...folders.filter(existsSync), process.env.PATH].filter(Boolean).join(delimiter)
 }
 
-/** The Windows installer writes this file when it needs to replace the program. An older file is from a run that broke off. */
+/** The Windows installer writes this file when it needs to replace the program. An old file is left over from an aborted run. */
 export const isInstallerWaiting = (): boolean =>
   (statSync(`${process.execPath}.stop`, { throwIfNoEntry: false })?.mtimeMs ?? 0) > performance.timeOrigin
 
 /** The exit status with which the application asks the installed command to start the newest version. */
 export const restartStatus = 75
 
-/** The exit status of a desktop application that can draw no window. Whoever started it runs the browser host instead. */
+/** The exit status of a desktop application that cannot render a window. Its launcher then runs the browser host instead. */
 export const noWindowStatus = 69
 
-/** Whether this script lies in one of our packages or installers, and so will still be there after a restart of the computer. */
+/** Whether this script is part of one of our packages or installers, and so will still exist after a reboot. */
 export const isInstalled = (): boolean =>
   [runtimeFolder, desktopFolder].includes(basename(dirname(process.execPath))) ||
   import.meta.dirname.includes('app.asar')

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { versionPattern } from './versions'
 
-/** The file that `npm run package` writes beside the packages, and that a till reads to learn of an update. */
+/** The file that `npm run package` writes next to the packages. Tills read it to check for updates. */
 export const releaseFileName = 'latest.json'
 
 export const release = z.looseObject({

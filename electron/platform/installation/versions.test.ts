@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { installedVersions, newerInstalled } from './versions'
 
-it('orders installed versions by their numbers, however many digits those have', async () => {
+it('sorts installed versions numerically, regardless of the number of digits', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-versions-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   for (const name of ['0.9.0', '0.10.0', '0.9.11', '0.2.0', '0.11.0.part']) await mkdir(join(folder, name))

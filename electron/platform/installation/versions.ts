@@ -7,7 +7,7 @@ const byVersion = new Intl.Collator('en', { numeric: true }).compare
 
 export const isNewer = (version: string, than: string): boolean => byVersion(version, than) > 0
 
-/** The updates that a till has installed in `folder`, the newest first. */
+/** The updates that a till has installed in `folder`, newest first. */
 export async function installedVersions(folder: string): Promise<string[]> {
   const names = await readdir(folder).catch(() => [])
   return names.filter(name => versionPattern.test(name)).sort((one, other) => byVersion(other, one))

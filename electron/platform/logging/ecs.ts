@@ -4,7 +4,7 @@ import type { LoggerOptions } from 'pino'
 /** The version of the Elastic Common Schema whose field names are used. */
 const ECS_VERSION = '8.17.0'
 
-/** `error` and what caused it, in the schema's names. */
+/** Maps `error` and its cause to ECS fields. */
 function errorFields(error: Error): Record<string, unknown> {
   const code: unknown = 'code' in error ? error.code : undefined
   return {
@@ -26,7 +26,7 @@ function spreadError({ err, ...fields }: Record<string, unknown>): Record<string
   return err === undefined ? fields : { ...fields, err }
 }
 
-/** pino's options for one JSON line an event, with the names of ECS. */
+/** pino options for one JSON line per event, with ECS field names. */
 export function ecsOptions(service: { name: string; version: string }, level: string): LoggerOptions {
   return {
     level,

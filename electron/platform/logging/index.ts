@@ -15,26 +15,26 @@ export interface LogOptions {
   service: { name: string; version: string }
   /** The lowest level that is written. Default: `info`. */
   level?: string
-  /** The maximum size of a file, and how many full files are kept beside it. Default: 5 MiB, and 9 files. */
+  /** The maximum file size, and the number of rotated files to keep. Default: 5 MiB and 9 files. */
   rotation?: { size: string; keep: number }
-  /** Called once when the log cannot be written, e.g. on a full disk; the application goes on without it. */
+  /** Called once if the log cannot be written, e.g. on a full disk. The application continues without logging. */
   onFailure(error: Error): void
 }
 
 export interface LogFile {
   log: Log
-  /** Writes out what is still buffered. What is logged later is dropped. */
+  /** Flushes the buffer. Anything logged afterwards is dropped. */
   close(): Promise<void>
 }
 
-/** How many bytes are buffered while the disk accepts nothing. Further output is dropped. */
+/** How many bytes are buffered while the disk is unwritable. Further output is dropped. */
 const BUFFER_BYTES = 4 * 1024 * 1024
 
 /**
- * Opens the application's log, `<dataDir>/logs/box-office.<n>.log`: JSON lines in ECS names, rotated, redacted.
- * It is written in this process: pino's worker thread would need files beside the bundle.
+ * Opens the application's log, `<dataDir>/logs/box-office.<n>.log`, which holds redacted JSON lines with ECS field names
+ * and is rotated. It is written in this process, because pino's worker thread would need files outside the bundle.
  *
- * @throws the file system's error when the first file cannot be opened.
+ * @throws a file system error if the first file cannot be opened
  */
 export async function openLog(options: LogOptions): Promise<LogFile> {
   const { size, keep } = options.rotation ?? { size: '5m', keep: 9 }
@@ -68,7 +68,7 @@ export async function openLog(options: LogOptions): Promise<LogFile> {
       closed = true
       const ended = once(file, 'close')
       file.end()
-      // A disk that takes nothing more was reported above; it must not keep the application from ending.
+      // A write failure was already reported above, and must not prevent the application from exiting.
       await ended.catch(() => file.destroy())
     },
   }

@@ -43,7 +43,7 @@ async function written(write: (log: Awaited<ReturnType<typeof open>>['log']) => 
 }
 
 describe('the log', () => {
-  it('writes one JSON line an event, with the names of ECS', async () => {
+  it('writes one JSON line per event, with ECS field names', async () => {
     const line = await written(log => log.info({ 'event.action': 'node-started' }, 'node n1 started'))
     expect(line).toMatchObject({
       'ecs.version': '8.17.0',
@@ -57,7 +57,7 @@ describe('the log', () => {
     expect(new Date(String(line?.['@timestamp'])).toISOString()).toBe(line?.['@timestamp'])
   })
 
-  it('spreads an error over error.*, with its cause', async () => {
+  it('expands an error and its cause into error.* fields', async () => {
     const cause = Object.assign(new Error('connect refused'), { code: 'ECONNREFUSED' })
     const line = await written(log => log.error({ err: new TypeError('no answer', { cause }) }, 'gave up'))
     expect(line).toMatchObject({
@@ -69,13 +69,13 @@ describe('the log', () => {
     expect(line).not.toHaveProperty('error')
   })
 
-  it('takes what was thrown though it is no error', async () => {
+  it('accepts a thrown value that is not an Error', async () => {
     expect(await written(log => log.error({ err: 'not even an Error' }, 'gave up'))).toMatchObject({
       err: 'not even an Error',
     })
   })
 
-  it('takes an error alone, with its code', async () => {
+  it('accepts an error on its own, and logs its code', async () => {
     const error = Object.assign(new Error('disk full'), { code: 'ENOSPC' })
     expect(await written(log => log.error(error))).toMatchObject({
       message: 'disk full',
@@ -93,7 +93,7 @@ describe('the log', () => {
     },
   )
 
-  it('starts a new file when one is full, and keeps only so many', async () => {
+  it('starts a new file when one is full, and limits the number kept', async () => {
     const { log, close } = await open({ rotation: { size: '2k', keep: 2 } })
     const onDisk = async (n: number) => expect((await lines()).some(line => line.n === n)).toBe(true)
     for (let n = 1; n <= 30; n++) {
@@ -106,7 +106,7 @@ describe('the log', () => {
     await onDisk(30)
   })
 
-  it('goes on in the same file after a restart', async () => {
+  it('appends to the same file after a restart', async () => {
     await written(log => log.info('first run'))
     await written(log => log.info('second run'))
     expect((await lines()).map(line => line.message)).toEqual(['first run', 'second run'])
@@ -122,7 +122,7 @@ describe('the log', () => {
   })
 
   it.runIf(existsSync('/dev/full'))(
-    'says once that the disk is full, and lets the application go on (only where /dev/full exists)',
+    'reports a full disk once, and lets the application continue (only where /dev/full exists)',
     async () => {
       await mkdir(join(dataDir, 'logs'))
       await symlink('/dev/full', join(dataDir, 'logs', 'box-office.1.log'))
@@ -135,7 +135,7 @@ describe('the log', () => {
     },
   )
 
-  it('says why it cannot be opened', async () => {
+  it('reports why it cannot be opened', async () => {
     await writeFile(join(dataDir, 'logs'), 'not a folder')
     await expect(open()).rejects.toThrow(/EEXIST|ENOTDIR/)
   })
@@ -159,12 +159,12 @@ describe('redaction', () => {
     expect(JSON.stringify(line)).not.toContain('opera')
   })
 
-  it('covers what a child log carries', async () => {
+  it('covers the fields of a child logger', async () => {
     const line = await written(log => log.child({ session: { token: 'opera' } }).info('hello'))
     expect(line).toMatchObject({ session: { token: '[redacted]' }, message: 'hello' })
   })
 
-  it('leaves words alone that only look like secrets', async () => {
+  it('ignores words that only look like secrets', async () => {
     const fields = { spinning: 1, tokenizer: 'etcd', hashed: true, url: 'http://127.0.0.1/?page=2' }
     expect(await written(log => log.info(fields, 'the token was wrong'))).toMatchObject({
       ...fields,

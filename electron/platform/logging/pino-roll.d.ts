@@ -2,16 +2,16 @@
 declare module 'pino-roll' {
   import type { SonicBoom } from 'sonic-boom'
 
-  /** Opens `<file>.<number><extension>` and goes on to the next number when `size` is reached. */
+  /** Opens `<file>.<number><extension>` and moves to the next number when `size` is reached. */
   export default function roll(options: {
     file: string
     extension: string
-    /** A number of bytes is written with a unit: `500b`, `64k`, `5m`. */
+    /** A size with a unit: `500b`, `64k`, `5m`. */
     size: string
     limit: { count: number; removeOtherLogFiles: boolean }
     mkdir: boolean
     mode: number
-    /** Bytes that may wait to be written. */
+    /** The maximum number of buffered bytes. */
     maxLength: number
   }): Promise<SonicBoom>
 }

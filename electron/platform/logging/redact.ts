@@ -14,7 +14,7 @@ const SECRET_WORDS = new Set([
   'token',
 ])
 
-/** Secrets inside a text: a token or a user's password in a URL, a password hash, a private key. */
+/** Secrets embedded in text: a token or password in a URL, a password hash, or a private key. */
 const SECRET_TEXTS: readonly [pattern: RegExp, replacement: string][] = [
   [/\b(token|password|secret)=[^&\s"'#]+/gi, `$1=${CENSORED}`],
   [/\$argon2(?:id|i|d)\$[^\s"']+/g, CENSORED],
@@ -22,7 +22,7 @@ const SECRET_TEXTS: readonly [pattern: RegExp, replacement: string][] = [
   [/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(-----END [A-Z ]*PRIVATE KEY-----|$)/g, CENSORED],
 ]
 
-/** The words of a field's name: `passwordHash`, `password_hash` and `user.password-hash` all hold `password`. */
+/** Splits a field name into words: `passwordHash`, `password_hash` and `user.password-hash` all contain `password`. */
 function wordsOf(name: string): string[] {
   return name
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')

@@ -18,7 +18,7 @@ it.each([
   [macos, '<string>/Tom &amp; Zoë/100% $HOME</string><string>E:\\</string>'],
   [windows, '"/opt/agent.js" "/Tom & Zoë/100%% $HOME" "E:\\\\"\r\n'],
   [windows, 'set "PATH=a&b"\r\n'],
-])('keeps folders’ names text (%#)', (autostart, expected) => {
+])('escapes special characters in folder names (%#)', (autostart, expected) => {
   expect(autostart.entry(program, user).text).toContain(expected)
 })
 

@@ -6,7 +6,7 @@ import { sourcesIn } from '../../tools/testing/sources'
 import { platform } from '.'
 import { contract } from './contract'
 
-it('is where the application asks which system it runs on', () => {
+it('is the only place where the application checks the operating system', () => {
   const asking = sourcesIn('electron')
     .filter(({ file, text }) => text.includes('process.platform') && !/^hosts[\\/]desktop\b/.test(file))
     .map(({ file }) => file)

@@ -18,7 +18,7 @@ import { endProcesses, hasEnded, identify, identifySelf } from './processes'
 /** @param folder an empty folder, which is removed afterwards */
 type ContractCase = (folder: string) => Promise<void>
 
-/** Starts a process that runs `script`, ignores SIGTERM, and ends by itself after `forMs`. */
+/** Starts a process that runs `script`, ignores SIGTERM, and exits after `forMs`. */
 async function startProcess({ script = '', args = [] as string[], forMs = 20_000 } = {}) {
   const stays = `process.on('SIGTERM', () => {}); process.stdout.write('up'); setTimeout(() => {}, ${forMs})`
   const child = spawn(process.execPath, ['-e', `${script};${stays}`, ...args], {
@@ -31,7 +31,7 @@ async function startProcess({ script = '', args = [] as string[], forMs = 20_000
   return { identity, exited }
 }
 
-/** Lets another process hold a file open for a second. On Windows it shares the file with nobody. */
+/** Has another process hold a file open for a second, with exclusive access on Windows. */
 function holdOpen(path: string) {
   const flags = platform.name === 'windows' ? 0x1000_0000 : 0
   return startProcess({ script: `fs.openSync(process.argv[1], ${flags})`, args: [path], forMs: 1_000 })
@@ -122,7 +122,7 @@ export const contract: Record<string, ContractCase> = {
     const { CUPS_SERVER } = process.env
     process.env.CUPS_SERVER = join(folder, 'no-server')
     try {
-      // Windows' spooler answers. The print service of the other systems is now out of reach.
+      // The Windows spooler still responds. On other systems, the print service is now unreachable.
       const hasService = platform.name === 'windows'
       assert.equal(Array.isArray(await printers.queues()), hasService)
       assert.equal(await printers.queue('No such printer'), hasService ? 'gone' : 'unknown')
@@ -198,7 +198,7 @@ export const contract: Record<string, ContractCase> = {
     try {
       const wakeLock = await platform.session.keepAwake('Testing')
       wakeLock.release()
-      // Windows is asked directly. The other systems are asked through tools, which are now out of reach.
+      // Windows is queried directly. Other systems are queried through tools, which are now unavailable.
       assert.equal(wakeLock.isHeld, platform.name === 'windows' || 'unknown')
       if (platform.name !== 'windows') assert.equal(await platform.checks.isClockSynchronised(), 'unknown')
       if (platform.name === 'linux') assert.notEqual(await platform.checks.firewall(process.execPath), 'open')

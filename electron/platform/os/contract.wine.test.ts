@@ -20,7 +20,7 @@ describeOnWindows('the platform layer on Windows', windows => {
 
   it.each(Object.keys(contract))('%s', title => expect(outcomes[title]).toBe('passed'))
 
-  it('reads the clock’s and the firewall’s settings, and says "unknown" where there are none', async () => {
+  it('reads the clock and firewall settings, and returns "unknown" if there are none', async () => {
     const set = (key: string, name: string, value: string) =>
       windows.run([
         'reg',

@@ -1,4 +1,4 @@
-/** The print queues of Linux and macOS. Questions go over IPP, because `lpstat` shows a cancelled job like a printed one. */
+/** Print queues on Linux and macOS. Queries use IPP, because `lpstat` does not distinguish cancelled jobs from printed ones. */
 
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
@@ -8,7 +8,7 @@ import type { JobState, Printers, PrintQueue, QueuedJob, QueueProblem } from './
 const patienceMs = 30_000
 const [getJob, getPrinters] = [0x0009, 0x4002]
 
-/** The beginnings of a printer's `printer-state-reasons` (RFC 8011, 5.4.12), and what each means at a counter. */
+/** Prefixes of `printer-state-reasons` (RFC 8011, 5.4.12), mapped to the problems shown at the counter. */
 const reasons: [RegExp, QueueProblem][] = [
   [/\bmedia-(empty|needed)/, 'out-of-paper'],
   [/\b(cover|door)-open/, 'cover-open'],
@@ -40,7 +40,7 @@ async function listQueues(): Promise<PrintQueue[]> {
   })
 }
 
-/** Hands a document to a queue. @param options as `lp -o` takes them @throws if CUPS does not take it; the signal's reason */
+/** Submits a document to a queue. @param options as for `lp -o` @throws if CUPS rejects it, or the signal's reason on abort */
 export async function submit(
   queue: string,
   { title, bytes, options }: { title: string; bytes: Uint8Array; options: string[] },
@@ -49,7 +49,7 @@ export async function submit(
   const server = await findServer()
   signal.throwIfAborted()
   const answer = await run('lp', ['-d', queue, '-t', title, ...options.flatMap(one => ['-o', one])], bytes)
-  // The sentence around the job's name is in the user's language.
+  // The text around the job's name is localised.
   const jobId = Number.parseInt(answer.toLowerCase().split(`${queue.toLowerCase()}-`).at(-1) ?? '', 10)
   return {
     async state() {
@@ -72,10 +72,10 @@ export const cups: Omit<Printers, 'openPort'> = {
   sendRaw: (queue, job, signal) => submit(queue, { ...job, options: ['raw', 'job-sheets=none'] }, signal),
 }
 
-/** Runs a command of CUPS, without a shell. @returns what it prints */
+/** Runs a CUPS command without a shell. @returns its output */
 async function run(command: string, args: string[], input?: Uint8Array): Promise<string> {
   const running = promisify(execFile)(command, args, { timeout: patienceMs })
-  // A command that refuses does not read its input. Its exit status tells.
+  // A command that fails may not read its input. Its exit status reports the failure.
   running.child.stdin?.on('error', () => {}).end(input)
   return (await running).stdout
 }

@@ -1,6 +1,6 @@
 /**
- * The file operations that need care on Windows. Most of them wait for a file that another program has open.
- * The linter keeps the application from importing Node's own.
+ * File operations that need special handling on Windows. Most of them retry while another program has the file open. A
+ * lint rule stops the application from importing Node's versions directly.
  */
 
 import type { MakeDirectoryOptions } from 'node:fs'
@@ -17,7 +17,7 @@ export const readFile = waiting(fs.readFile)
 export const rename = waiting(fs.rename)
 export const rm = waiting(fs.rm)
 
-/** Accepts the root of a drive that is there, for which Windows answers "access denied". */
+/** Also succeeds for the root of an existing drive, for which Windows returns "access denied". */
 export async function mkdir(path: string, options?: MakeDirectoryOptions): Promise<string | undefined> {
   const isRoot = dirname(resolve(path)) === resolve(path)
   if (!isRoot) return fs.mkdir(path, options)

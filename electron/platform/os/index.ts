@@ -1,4 +1,4 @@
-/** The only place that asks which operating system this is. */
+/** The only place that checks the operating system. */
 
 import { linux } from './linux'
 import { macos } from './macos'

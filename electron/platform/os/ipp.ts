@@ -1,4 +1,4 @@
-/** As much of the Internet Printing Protocol (RFC 8010) as it takes to ask a CUPS server a question. */
+/** The minimum of the Internet Printing Protocol (RFC 8010) needed to query a CUPS server. */
 
 import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
@@ -8,16 +8,16 @@ const patienceMs = 10_000
 const tags = { operation: 1, end: 3, firstValue: 0x10, boolean: 0x22, enum: 0x23, uri: 0x45, keyword: 0x44 }
 const notFound = 0x0406
 
-/** What the server says about one printer or job. Several values of an attribute are joined with commas. */
+/** The attributes of one printer or job. Multiple values of an attribute are joined with commas. */
 export type IppAttributes = Record<string, string | undefined>
 
 const sized = (text: string) => [0, text.length, ...Buffer.from(text)]
 const attribute = (tag: number, name: string, value: string) => [tag, ...sized(name), ...sized(value)]
 
 /**
- * @param server as `lpstat -H` names it: a socket's path, or a host with its port
- * @returns an entry for each printer or job that was found
- * @throws if the server does not answer, or refuses
+ * @param server a socket path or a host and port, as printed by `lpstat -H`
+ * @returns an entry for each printer or job found
+ * @throws if the server is unreachable or rejects the request
  */
 export async function askIpp(
   server: string,
@@ -35,7 +35,7 @@ export async function askIpp(
   const answer = await post(server, question)
   const status = answer.readUInt16BE(2)
   if (status > 0xff && status !== notFound) throw new Error(`CUPS answered with the status ${status}`)
-  // The first group describes the answer itself.
+  // The first group describes the response itself.
   return groupsIn(answer).slice(1)
 }
 

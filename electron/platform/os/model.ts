@@ -1,4 +1,4 @@
-/** The answer to a question that the system could not answer. It never means "no". */
+/** Returned when the system cannot answer a query. It never means "no". */
 export type Unknown = 'unknown'
 
 /** Everything that differs between Linux, macOS and Windows. `contract.ts` tests what each system must do. */
@@ -16,13 +16,13 @@ export interface Platform {
 }
 
 export interface Processes {
-  /** `startedAt` is opaque. It tells a process from a later one that has the same id. */
+  /** `startedAt` is opaque. It distinguishes a process from a later one with the same id. */
   find(pid: number): Promise<{ startedAt: string } | 'ended' | Unknown>
-  /** The process that uses a TCP port, if the system names one. */
+  /** The process that uses a TCP port, if the system reports one. */
   portHolder(port: number): Promise<{ pid: number; name?: string | undefined } | Unknown>
-  /** The file descriptors that a child process would inherit unasked. */
+  /** The file descriptors that a child process would inherit unintentionally. */
   leakedDescriptors(): number[]
-  /** Whether a child needs a session of its own to be spared the Ctrl+C that is meant for its parent. */
+  /** Whether a child needs its own session to avoid receiving a Ctrl+C meant for its parent. */
   readonly detachesFromConsole: boolean
   /** Lets a frozen process run again, so that it can handle a signal. */
   resume(pid: number): void
@@ -30,8 +30,8 @@ export interface Processes {
 
 export interface Files {
   /**
-   * Opens, renames or removes a file. Windows refuses that while another program, such as a virus scanner, has the file
-   * open, so there the operation is repeated for some seconds.
+   * Runs an operation that opens, renames or removes a file. On Windows this fails while another program, such as a virus
+   * scanner, has the file open, so it is retried for several seconds.
    * @throws the operation's error, with the code `EBUSY` if the file was not released in time
    */
   whenReleased<T>(operation: () => Promise<T>): Promise<T>
@@ -41,8 +41,8 @@ export interface Files {
 
 export interface Paths {
   /**
-   * The full path that a person means by `text`.
-   * @returns the problem `foreign` for a path of another system, and `relative` for one that needs a current folder
+   * Resolves user-entered `text` to a full path.
+   * @returns the problem `foreign` for another operating system's path, or `relative` for a relative path
    */
   read(text: string): { path: string } | { problem: 'foreign' | 'relative' }
 }
@@ -58,7 +58,7 @@ export interface Drive {
   label: string
 }
 
-/** The facts about a user from which the system's folders follow. */
+/** The user details that determine the system's folders. */
 export interface OsUser {
   environment: NodeJS.ProcessEnv
   home(): string
@@ -68,29 +68,29 @@ export interface Locations {
   dataFolder(application: string, user: OsUser): string
   cacheFolder(application: string, user: OsUser): string
   fontFolders(user: OsUser): string[]
-  /** Where a Chromium of any brand may be installed, the best first. */
+  /** Possible install locations of Chromium-based browsers, in order of preference. */
   browsers(user: OsUser): string[]
   /** The file name of a program, such as `etcd.exe` for `etcd`. */
   programFile(name: string): string
   /** The system's own `tar`. On Windows and macOS it reads zips, unlike a GNU tar that comes first on the PATH. */
   readonly tar: string
-  /** Whether the firewall's permission belongs to a program's path, which an update must then keep. */
+  /** Whether firewall permissions are tied to a program's path, in which case updates must keep that path. */
   readonly keepsProgramPath: boolean
 }
 
 export interface DesktopSession {
   hasDisplay(): boolean
   /**
-   * Hands an address or an absolute path to the program that the system has for it.
-   * @param failsWithinMs an opener that still runs after this time has become that program
-   * @returns false if there is none
+   * Opens a URL or an absolute path in the system's default program.
+   * @param failsWithinMs an opener still running after this time is assumed to have succeeded
+   * @returns false if there is no such program
    */
   open(target: string, failsWithinMs?: number): Promise<boolean>
   /** Shows an error in a dialog, and waits until it is closed. */
   showError(title: string, text: string): Promise<void>
   /**
-   * Calls `end` when this process is asked to stop: by a signal, a logoff or a shutdown. The process then has a few
-   * seconds to exit. Repeating a signal ends it at once.
+   * Calls `end` when a signal, a logoff or a shutdown asks this process to stop. The process then has a few seconds to
+   * exit. A repeated signal ends it immediately.
    */
   onEnd(end: () => void): void
   /** Keeps the computer from going to sleep when idle, until the lock is released or this process ends. */
@@ -104,19 +104,19 @@ export interface WakeLock {
 }
 
 export interface Printers {
-  /** The installed print queues. Only `queue` is sure to report their problems. */
+  /** The installed print queues. Use `queue` to get their problems reliably. */
   queues(): Promise<PrintQueue[] | Unknown>
   /** On Windows the name may also be that of a printer share, such as `\\computer\Receipt`. */
   queue(name: string): Promise<PrintQueue | 'gone' | Unknown>
-  /** Queues bytes that reach the printer unchanged. @throws if the system does not take them; the signal's reason */
+  /** Queues raw bytes for the printer. @throws if the system rejects them, or the signal's reason on abort */
   sendRaw(queue: string, job: { title: string; bytes: Uint8Array }, signal: AbortSignal): Promise<QueuedJob>
-  /** Opens a serial, parallel or USB port for writing. @throws if there is none of that name, as for any ordinary file */
+  /** Opens a serial, parallel or USB port for writing. @throws if the name is not a port, for example an ordinary file */
   openPort(name: string): Promise<{ write(bytes: Uint8Array): Promise<void>; close(): Promise<void> }>
 }
 
 export interface PrintQueue {
   name: string
-  /** The name that the system shows to people. */
+  /** The display name. */
   label: string
   problem?: QueueProblem | undefined
 }
@@ -126,7 +126,7 @@ export type QueueProblem = 'stopped' | 'refused' | 'off' | 'out-of-paper' | 'cov
 
 export interface QueuedJob {
   state(): Promise<JobState | Unknown>
-  /** Takes what is left of the job out of the queue. */
+  /** Removes the rest of the job from the queue. */
   cancel(): Promise<void>
 }
 
@@ -134,18 +134,18 @@ export interface QueuedJob {
 export type JobState = 'waiting' | 'printing' | 'printed' | 'cancelled' | 'gone' | QueueProblem
 
 export interface Autostart {
-  /** The file that makes the system start `program`, without a window. If there is a `link`, it must lead to that file. */
+  /** The file that makes the system start `program` without a window. If `link` is set, it must point to that file. */
   entry(program: BackgroundProgram, user: OsUser): { path: string; link?: string; text: string }
-  /** Asks the system to run this user's entries at boot. Where it refuses, they run when the user signs in. */
+  /** Asks the system to run this user's entries at boot. If it refuses, they run when the user signs in. */
   allowBeforeSignIn(): Promise<void>
 }
 
 export interface BackgroundProgram {
-  /** Unique among the user's entries, and fit for a file name. */
+  /** Unique among the user's entries, and valid as a file name. */
   name: string
   applicationId: string
   node: string
-  /** One of the build's entries. */
+  /** One of the build's entry points. */
   script: string
   args: string[]
   environment: Record<string, string>
@@ -154,7 +154,7 @@ export interface BackgroundProgram {
 export interface OsChecks {
   /** Whether the system sets its clock from the network. */
   isClockSynchronised(): Promise<boolean | Unknown>
-  /** Whether other computers can reach `program`. It needs no special rights, and sends nothing over the network. */
+  /** Whether other computers can reach `program`. The check needs no special privileges and sends no network traffic. */
   firewall(program: string): Promise<'open' | Firewall | Unknown>
 }
 

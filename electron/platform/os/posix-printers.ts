@@ -23,7 +23,7 @@ export const printers: Printers = {
   },
 }
 
-/** A serial port starts out as a terminal, which adds a carriage return to every line feed, even inside a picture. */
+/** A serial port starts in terminal mode, which adds a carriage return to every line feed, even in image data. */
 async function passBytesUnchanged(descriptor: number): Promise<void> {
   const stty = spawn('stty', ['-opost', '-echo'], { stdio: [descriptor, 'ignore', 'ignore'] })
   const [status] = await once(stty, 'exit')

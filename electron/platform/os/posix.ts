@@ -31,13 +31,13 @@ export function resume(pid: number): void {
   try {
     process.kill(pid, 'SIGCONT')
   } catch {
-    // It has ended already.
+    // The process has already exited.
   }
 }
 
 /**
- * Runs a tool that keeps the computer awake for as long as its own command runs. That command is `cat`: its echo proves
- * that the lock is held, and it ends when its input closes, however this process ends.
+ * Runs a tool that keeps the computer awake while its child command runs. That command is `cat`: its echo confirms that
+ * the lock is held, and it exits when its input closes, however this process ends.
  */
 export async function keepAwakeWith(tool: string, ...flags: string[]): Promise<WakeLock> {
   const child = spawn(tool, [...flags, 'cat'], { stdio: ['pipe', 'pipe', 'ignore'] })

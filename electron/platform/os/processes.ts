@@ -4,11 +4,11 @@ import { platform } from '.'
 /** Identifies a process uniquely: pids are reused, but a pid with its start time is not. */
 export interface ProcessIdentity {
   pid: number
-  /** Opaque text that only this computer understands. */
+  /** An opaque string that is meaningful only on this computer. */
   startedAt: string
 }
 
-/** @returns the process that has this pid now, or undefined if the system names none */
+/** @returns the process that currently has this pid, or undefined if the system reports none */
 export async function identify(pid: number): Promise<ProcessIdentity | undefined> {
   const found = await platform.processes.find(pid)
   return typeof found === 'string' ? undefined : { pid, ...found }
@@ -22,8 +22,8 @@ export async function identifySelf(): Promise<ProcessIdentity> {
 }
 
 /**
- * Whether the process has certainly ended, so that what it owned may be taken or removed. Without a start time, any
- * process with that pid counts as the same one.
+ * Whether the process has definitely exited, so that its resources can be taken over or removed. Without a start time,
+ * any process with that pid is treated as the same one.
  */
 export async function hasEnded({ pid, startedAt }: { pid: number; startedAt?: string }): Promise<boolean> {
   const found = await platform.processes.find(pid)
@@ -31,12 +31,12 @@ export async function hasEnded({ pid, startedAt }: { pid: number; startedAt?: st
   return startedAt !== undefined && found.startedAt !== startedAt
 }
 
-/** A killed process may take a moment to go; one that hangs in a broken disk never does. */
+/** A killed process may take a moment to exit, and one blocked on a failed disk never does. */
 const goneWithinMs = 10_000
 
 /**
- * Kills those of these processes that still run, and resolves when all of them are gone.
- * @throws when one does not go, or the system does not say whether it has
+ * Kills any of these processes that are still running, and resolves when all have exited.
+ * @throws if one does not exit, or its state cannot be determined
  */
 export async function endProcesses(identities: readonly ProcessIdentity[]): Promise<void> {
   await Promise.all(identities.map(endProcess))
@@ -44,7 +44,7 @@ export async function endProcesses(identities: readonly ProcessIdentity[]): Prom
 
 async function endProcess(identity: ProcessIdentity): Promise<void> {
   const deadline = performance.now() + goneWithinMs
-  // The process is not our child, so we have to poll for its end.
+  // The process is not our child, so we have to poll until it exits.
   while (!(await hasEnded(identity))) {
     if (performance.now() > deadline) throw new Error(`Process ${identity.pid} does not end.`)
     if ((await identify(identity.pid))?.startedAt === identity.startedAt) kill(identity.pid, 'SIGKILL')

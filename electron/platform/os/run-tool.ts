@@ -6,10 +6,10 @@ import { promisify } from 'node:util'
 const run = promisify(execFile)
 
 /**
- * Runs one of the system's tools to its end.
+ * Runs a system tool to completion.
  *
- * @returns what it printed.
- * @throws with the last line of its complaint, when it fails or takes longer than `timeoutMs`.
+ * @returns its output
+ * @throws with the last line of its error output, if it fails or takes longer than `timeoutMs`
  */
 export async function runTool(
   command: string,
@@ -33,8 +33,8 @@ export async function runTool(
 }
 
 /**
- * Asks one of the system's tools a question. Many answer "no" with an exit status, so that is not a failure.
- * @returns what it printed, or undefined if it is missing, was killed or took too long
+ * Queries a system tool. Many use a non-zero exit status to mean "no", so that is not treated as a failure.
+ * @returns its output, or undefined if it is missing, was killed or timed out
  */
 export function askTool(command: string, ...args: string[]): Promise<string | undefined> {
   const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' }

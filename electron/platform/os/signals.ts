@@ -1,4 +1,4 @@
-/** The signals with which people and service managers ask a process to stop. */
+/** The signals that users and service managers send to stop a process. */
 export const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 export function onStopSignal(end: () => void): void {

@@ -3,13 +3,13 @@ import { wholePath } from '#shared/base/paths'
 import { Refusal } from '#shared/contract/refusals'
 import { platform } from '.'
 
-/** Windows' dialogs put invisible direction marks around a path that is copied from them. */
+/** Paths copied from Windows dialogs are wrapped in invisible direction marks. */
 const directionMarks = /[\u202a-\u202e]/g
 const quoted = /^(["'])(.*)\1$/
 
 /**
- * The full path that somebody means by what they typed or pasted, with or without quotes.
- * @param stored the setting's present value, which stays valid even if it could not be entered today
+ * Resolves a typed or pasted path, with or without quotes, to a full path.
+ * @param stored the setting's current value, which stays valid even if it would now be rejected as input
  * @throws Refusal `BAD_PATH`
  */
 export function readTypedPath(typed: string, stored?: string): string {
@@ -21,7 +21,7 @@ export function readTypedPath(typed: string, stored?: string): string {
   throw new Refusal('BAD_PATH', { path, problem, system: platform.name })
 }
 
-/** Some file managers copy a folder as a `file:` address. */
+/** Some file managers copy a folder as a `file:` URL. */
 function fromFileUrl(text: string): string | undefined {
   if (!/^file:\/\//i.test(text)) return undefined
   try {

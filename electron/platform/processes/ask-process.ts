@@ -2,10 +2,11 @@ import type { Log } from '../logging/log'
 import { startProcess } from '.'
 
 /**
- * Runs one job in a separate process, which ends with the job.
- * @param options.read returns the answer in a message, or undefined to keep waiting; if it throws, the job fails
- * @param options.signal ends that process
- * @param options.failure builds the error for a process that ended without an answer, given how it ended
+ * Runs one job in a separate process, which exits when the job is done.
+ * @param options.read extracts the result from a message, or returns undefined to keep waiting; if it throws, the job
+ * fails
+ * @param options.signal stops the process
+ * @param options.failure builds the error for a process that exited without a result, given how it exited
  */
 export function askProcess<To, From, Answer>(options: {
   script: string

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 /**
- * The arguments that make the application's runtime run the script `name` as a child process. In a build, the script is
- * a file beside the entry or above its chunks; from source it runs through tsx. `npm test` names a fresh build's folder
- * in `TICKETCD_TEST_SCRIPTS`, because tsx takes four times as long to start a script.
+ * The arguments for running the script `name` as a child process on the application's runtime. In a build, the script is
+ * next to the entry point or above its chunks; from source, it runs through tsx. `npm test` sets `TICKETCD_TEST_SCRIPTS`
+ * to a fresh build's folder, because tsx takes four times as long to start a script.
  * @param source the folder of the script's source
  */
 export function childCommand(name: string, source: string): string[] {

@@ -5,15 +5,15 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { linesOf, readLine, sendLine } from './lines'
 
 /*
- * How one process of a data folder gives orders to another that is not its child. The address has a port on loopback and
- * a token, and stands in a file that only the folder's owner can read.
+ * Lets one process of a data folder send commands to another that is not its child. The address consists of a loopback
+ * port and a token, and is stored in a file that only the folder's owner can read.
  */
 
 type ControlCall = { call: number; order: string; input: unknown }
 type ControlFailure = Pick<Refusal, 'code' | 'data'> | string
 type ControlMessage<News> = { news: News } | { call: number; output?: unknown; failure?: ControlFailure }
 
-/** Each order takes one value and gives one, both JSON. */
+/** Each command takes one JSON value and returns one. */
 type OrdersOf<Orders> = { [Name in keyof Orders]: (input: never) => unknown }
 
 export type ControlCaller<Orders extends OrdersOf<Orders>> = <Name extends keyof Orders & string>(
@@ -23,7 +23,7 @@ export type ControlCaller<Orders extends OrdersOf<Orders>> = <Name extends keyof
 
 const tokenWithinMs = 5_000
 
-/** @param onCallers called when a caller has come or gone */
+/** @param onCallers called when a client connects or disconnects */
 export async function serveOrders<Orders extends OrdersOf<Orders>>(orders: Orders, onCallers = () => {}) {
   const token = randomBytes(24).toString('hex')
   const callers = new Set<Socket>()
@@ -51,7 +51,7 @@ export async function serveOrders<Orders extends OrdersOf<Orders>>(orders: Order
   return {
     address: `tcp://${token}@127.0.0.1:${(server.address() as AddressInfo).port}`,
     callers: () => callers.size,
-    /** Tells every caller, also those that come later, unless it is what they last heard. */
+    /** Sends a value to all current and future clients, unless it is the same as the last one. */
     tell(news: unknown): void {
       const line = `${JSON.stringify({ news })}\n`
       if (line !== lastNews) for (const socket of callers) socket.write(line)
@@ -64,7 +64,7 @@ export async function serveOrders<Orders extends OrdersOf<Orders>>(orders: Order
   }
 }
 
-/** @throws when nobody listens at the address */
+/** @throws if nothing is listening at the address */
 export async function callAt<Orders extends OrdersOf<Orders>, News = never>(
   address: string,
   onNews?: (news: News) => void,

@@ -11,13 +11,13 @@ export interface OwnProcess<To> {
   end(): Promise<void>
 }
 
-/** How long the process gets to exit by itself. */
+/** How long the process is given to exit before it is killed. */
 const politeMs = 3_000
 
 /**
- * Starts one of the application's own scripts, which answers with `workFor` (within.ts).
+ * Starts one of the application's own scripts, which responds using `workFor` (within.ts).
  * @param script the script's name, which is also its file name in the folder `source`
- * @param onEnd called once with how the process ended, unless `end` was called
+ * @param onEnd called once with how the process exited, unless `end` was called
  */
 export function startProcess<To, From>(options: {
   script: string

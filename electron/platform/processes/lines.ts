@@ -6,8 +6,8 @@ export const sendLine = (socket: Socket, value: unknown): void =>
   void socket.write(`${JSON.stringify(value)}\n`)
 
 /**
- * Reads one line of JSON, and leaves what follows it in the socket.
- * @throws when the socket closes first. It is closed here if the line is late, too long or no JSON.
+ * Reads one line of JSON and leaves the remaining data in the socket.
+ * @throws if the socket closes first. This function closes it if the line times out, is too long or is not JSON.
  */
 export function readLine(socket: Socket, withinMs?: number): Promise<unknown> {
   return new Promise((resolve, reject) => {

@@ -3,7 +3,7 @@ import { closeSync, openSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { platform } from '../os'
 
-/** Starts a script that may outlast this process. Only its stderr leads here. */
+/** Starts a script that may outlive this process. Only its stderr is connected to this process. */
 export function spawnApart(args: string[]): ChildProcess {
   // The child would keep these files and sockets open for days.
   const open = platform.processes.leakedDescriptors()

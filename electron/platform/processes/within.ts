@@ -18,11 +18,11 @@ export function workFor<To, From>(
 ): (message: From) => void {
   process.on('message', message => onMessage(message as To))
   process.once('disconnect', () => {
-    // An application that was killed cannot end a process which waits for the dead cluster.
+    // Force the exit if closing hangs on a dead cluster, because an application that was killed cannot do it for us.
     setTimeout(() => process.kill(process.pid, 'SIGKILL'), closesWithinMs)
     void close().finally(() => process.exit())
   })
-  // Among the dozen busy processes of a test run, a lowered one would wait for minutes.
+  // A test run has a dozen busy processes, so a low-priority one would be starved for minutes.
   if (!process.env.TICKETCD_TEST_SCRIPTS) setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
   return message => void process.send?.(message)
 }

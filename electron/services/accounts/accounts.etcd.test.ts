@@ -88,7 +88,7 @@ async function sold(buyer: object, count = 1, type: 'floor' | 'hall' = 'floor') 
 }
 
 // Node warns only once, so this test comes first.
-it('keeps eleven visitors signed in without a warning of a leak', async () => {
+it('keeps eleven visitors signed in without a listener leak warning', async () => {
   const warnings: string[] = []
   const note = ({ name }: Error) => warnings.push(name)
   process.on('warning', note)
@@ -98,7 +98,7 @@ it('keeps eleven visitors signed in without a warning of a leak', async () => {
   expect(warnings).not.toContain('MaxListenersExceededWarning')
 })
 
-it('mails a stranger’s address one code, without a typed word, and shows it to neither staff nor visitor', async () => {
+it('emails a stranger one code with no user-entered text, and hides it from both staff and the visitor', async () => {
   const email = 'stranger@example.test'
   const { window, profile } = await registered(email)
   expect(profile).toMatchObject({ email, isUnconfirmed: true })
@@ -157,7 +157,7 @@ it('hides others’ orders from a squatter, who loses the account when the owner
   expect([await signIn(email), await signIn(email, hers)]).toEqual([{ code: 'SIGN_IN_FAILED' }, 'answered'])
 })
 
-it('leaves an unconfirmed address to the counter, and gives that record to whoever has the code', async () => {
+it('lets the counter use an unconfirmed address, and gives that record to the person with the code', async () => {
   const [squatted, honest] = ['squatted@example.test', 'honest@example.test']
   const [squatter, visitor] = [await registered(squatted), await registered(honest)]
   const first = await sold({ customerId: await known(squatted) })
@@ -171,7 +171,7 @@ it('leaves an unconfirmed address to the counter, and gives that record to whoev
   expect(await signIn(squatted)).toEqual({ code: 'SIGN_IN_FAILED' })
 })
 
-it('lets a customer claim the address that a merge has left on her double', async () => {
+it('lets a customer claim the address left on her duplicate record after a merge', async () => {
   const email = 'double@example.test'
   const { username: into } = await foyer.staff.customers.create({ username: newId(), name: 'Vera Lind' })
   const { number } = await sold({ customerId: into })
@@ -180,7 +180,7 @@ it('lets a customer claim the address that a merge has left on her double', asyn
   expect(await signIn(email, hers)).toBe('answered')
 })
 
-it('ends an unconfirmed account’s password when a cashier types its address, and erases it whole', async () => {
+it('invalidates an unconfirmed account’s password when a cashier enters its address, and erases the account completely', async () => {
   const email = 'vouched@example.test'
   await registered(email)
   await foyer.staff.customerRecords.change({
@@ -195,7 +195,7 @@ it('ends an unconfirmed account’s password when a cashier types its address, a
     expect(JSON.stringify(await allUnder(foyer.keys, kind.prefix()))).not.toMatch(/gone(@|%40)/)
 })
 
-it('signs a shop’s customer in at once, and lists and mails what that shop sells to them', async () => {
+it('signs a shop’s customer in immediately, and lists and emails their purchases from that shop', async () => {
   const { body } = await shop('POST /auth/sign-up', { name: 'Sam', email: 'sam@example.test', password })
   expect(body.isUnconfirmed).toBe(true)
   const { number, orderId } = await sold({ customerId: body.customerId })
@@ -205,7 +205,7 @@ it('signs a shop’s customer in at once, and lists and mails what that shop sel
   expect(tickets.map(({ name }) => name)).toEqual([undefined])
 })
 
-it('changes an address by password and code, but takes none from another account', async () => {
+it('changes an address with a password and a code, but never takes one from another account', async () => {
   const [email, typed, stored] = [
     'ute@example.test',
     'ute@bühne.example.test',
@@ -240,7 +240,7 @@ it('keeps the session that changes a password, and ends the others', async () =>
   expect([await signIn(email, hers), await refusalOf(window.purchases({}))]).toEqual(['answered', 'answered'])
 })
 
-it('lets confirmed visitors wait for a sold-out night, and passes an offer on when one leaves', async () => {
+it('lets confirmed visitors join the waiting list for a sold-out night, and passes an offer on when one leaves', async () => {
   const email = 'second@example.test'
   const [first, second] = [await confirmed('first@example.test'), await registered(email)]
   const join = ({ window }: TestKiosk, count = 2) => refusalOf(window.joinWaitingList({ eventId, count }))
@@ -274,7 +274,7 @@ it('lets confirmed visitors wait for a sold-out night, and passes an offer on wh
   expect(Date.parse(accepted?.until ?? '')).toBeGreaterThan(Date.parse(offered?.until ?? ''))
 })
 
-it('takes a code once, not a day late, and not after five wrong tries from any number of devices', async () => {
+it('accepts a code only once, and rejects it a day later or after five failed attempts across devices', async () => {
   const email = 'late@example.test'
   await known(email)
   const fresh = async () => {
@@ -297,7 +297,7 @@ it('takes a code once, not a day late, and not after five wrong tries from any n
 })
 
 it.each([true, false])(
-  'sends a code a minute, and after five one an hour (a customer’s address: %s)',
+  'sends one code per minute, then one per hour after five (a customer’s address: %s)',
   async isKnown => {
     const email = `often.${isKnown}@example.test`
     if (isKnown) await known(email)
@@ -315,7 +315,7 @@ it.each([true, false])(
   },
 )
 
-it.each(['without a mail server', 'beside an older till'])('asks for no code %s', async where => {
+it.each(['without a mail server', 'beside an older till'])('does not ask for a code %s', async where => {
   const isOlder = where === 'beside an older till'
   await using venue = await startFoyer(isOlder ? enrolOlderTill : undefined)
   await using _server = isOlder ? await withBusyMailServer(venue.staff) : undefined
@@ -325,7 +325,7 @@ it.each(['without a mail server', 'beside an older till'])('asks for no code %s'
   expect(await refusalOf(window.sendPasswordCode({ email }))).toEqual({ code: 'NO_MAIL_CODES' })
 })
 
-it('mails what was reserved before the address was confirmed, and that the password was changed', async () => {
+it('emails reservations made before the address was confirmed, and a notice of a password change', async () => {
   const email = 'late@example.org'
   await using own = await startFoyer()
   await using _server = await withBusyMailServer(own.staff)

@@ -12,10 +12,10 @@ const minuteMs = 60_000
 const dayMs = 86_400_000
 const lifeMs = codeMinutes * minuteMs
 const triesAtMost = 5
-/** After so many in a day, the next is sent only when the last has run out. */
+/** After this many codes in a day, a new one is sent only once the previous one has expired. */
 const quickCodes = 5
 
-/** Which code is meant. `passwordMark` is that of the account which asks for an address. */
+/** Identifies a code. `passwordMark` belongs to the account that is requesting the address. */
 interface CodeRequest {
   purpose: CodePurpose
   email: string
@@ -26,7 +26,7 @@ const kind = keyspace.mailCode
 const hashOf = (email: string) => hash('sha256', email.toLowerCase())
 const drawn = () => String(randomInt(10 ** codeDigits)).padStart(codeDigits, '0')
 
-/** Mailed codes. Their limits are in the cluster, so they hold across tills, devices and shops. */
+/** Emailed codes. Their rate limits are stored in the cluster, so they apply across tills, devices and shops. */
 export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>) {
   async function read({ purpose, email, passwordMark }: CodeRequest) {
     const key = kind.key(purpose, hashOf(email))
@@ -41,8 +41,8 @@ export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>)
     wasSent: async (asked: CodeRequest) => (await read(asked)).own !== undefined,
 
     /**
-     * A code that is still valid is sent again, so a stranger who asks cannot spoil the one that its owner is typing.
-     * @param to without a `username` nothing is mailed, and all else is the same
+     * Resends a code that is still valid, so that a stranger's request cannot invalidate the one its owner is typing.
+     * @param to without a `username`, no email is sent but everything else is the same
      * @throws Refusal `MAIL_CODE_PAUSED`
      */
     async send(
@@ -79,7 +79,7 @@ export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>)
     },
 
     /**
-     * A try is answered only once it is counted, so many at the same moment gain nothing.
+     * Each attempt is counted before it is answered, so concurrent guesses gain nothing.
      * @throws Refusal `MAIL_CODE_WRONG`, `MAIL_CODE_OVER`
      */
     async redeem(asked: CodeRequest, typed: string) {

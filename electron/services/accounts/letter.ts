@@ -5,7 +5,7 @@ import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { mailKind, type MailTemplate } from '../mail'
 
-/** It names the code's key and not the code, because customers can export their messages. */
+/** Stores the code's key rather than the code itself, because customers can export their messages. */
 export const codeMail = mailKind('code', z.looseObject({ purpose: codePurpose, hash: z.string() }))
 
 export const passwordMail = mailKind('password-changed', z.looseObject({}))
@@ -15,7 +15,7 @@ export const passwordWriter: MailTemplate = passwordMail.writer(async (_, { lang
   return { subject, body: [says], why }
 })
 
-/** The letter has no word that a visitor typed. */
+/** The email contains no text entered by a visitor. */
 export const codeWriter = ({ connection }: Uses<'connection'>): MailTemplate =>
   codeMail.writer(async ({ purpose, hash }, { language, isPreview }) => {
     const kv = await connection.get(keyspace.mailCode.key(purpose, hash))

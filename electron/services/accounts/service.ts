@@ -21,20 +21,20 @@ export interface AccountsOptions extends Uses<'connection' | 'replica' | 'clock'
   settings: SettingsService
 }
 
-/** What visitors do with their own address and password. The caller has checked that `username` is signed in. */
+/** Lets visitors manage their own email address and password. The caller must have checked that `username` is signed in. */
 export interface AccountService {
-  /** Whether the venue has a mail server, and no till that would not know an unconfirmed account. */
+  /** Whether the venue has a mail server and all its tills support unconfirmed accounts. */
   sendsCodes(): boolean
-  /** Where the venue sends codes, the account is unconfirmed and gets one. @throws as `customers.register` */
+  /** If the venue sends codes, the account starts unconfirmed and is sent one. @throws as `customers.register` */
   register(by: Actor, visitor: NewCustomer & { email: string; password: string }): Promise<Profile>
   /**
-   * The first code for another address than the account's needs its password.
+   * Requesting the first code for a different address requires the account's password.
    * @throws Refusal `NO_MAIL_CODES`, `MAIL_CODE_PAUSED`, `EMAIL_UNCONFIRMED`, and as `requirePassword`
    */
   sendAddressCode(username: string, request: { email: string; password?: string | undefined }): Promise<void>
   /** @throws Refusal `MAIL_CODE_WRONG`, `MAIL_CODE_OVER`, `EMAIL_UNCONFIRMED`, and as `customers.takeAddress` */
   confirmAddress(username: string, proof: { email: string; code: string }): Promise<Profile>
-  /** An address that no customer has gets the same answer, and no mail. @throws Refusal `NO_MAIL_CODES`, `MAIL_CODE_PAUSED` */
+  /** An unknown address gets the same response, but no email. @throws Refusal `NO_MAIL_CODES`, `MAIL_CODE_PAUSED` */
   sendPasswordCode(request: { email: string; language?: string | undefined }): Promise<void>
   /** @throws Refusal `MAIL_CODE_WRONG`, `MAIL_CODE_OVER`, and as `customers.claimAddress` */
   resetPassword(proof: {
@@ -47,14 +47,14 @@ export interface AccountService {
   requirePassword(username: string, password: string): Promise<void>
   /**
    * Ends the account's sessions. @throws as `requirePassword`
-   * @param beforeWrite gets the new hash, so that the session which asks can go on
+   * @param beforeWrite receives the new hash, so that the calling session can stay valid
    */
   changePassword(
     username: string,
     request: { present: string; password: string },
     beforeWrite?: (hash: string) => void,
   ): Promise<void>
-  /** Tells which of its record's orders an account may see: until it is confirmed, only those that it made. */
+  /** Returns a filter for the orders that an account may see. An unconfirmed account sees only the orders it placed itself. */
   sightOf(username: string): Promise<(order: Pick<Order, 'seller'>) => boolean>
   /** Whether the record has orders that the account may not see. They may belong to the address's real owner. */
   hasHiddenOrders(username: string): Promise<boolean>
@@ -83,7 +83,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
   async function addressAsked(username: string, email: string) {
     const { user } = await livingPerson(connection, username)
     const isNew = (user.unconfirmed?.email ?? user.email)?.toLowerCase() !== email.toLowerCase()
-    // The account would take those orders along to an address of its own.
+    // Otherwise the account could move those orders to an address that it controls.
     if (isNew && (await hasHiddenOrders(username))) throw new Refusal('EMAIL_UNCONFIRMED', {})
     return {
       purpose: 'address',
@@ -106,7 +106,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
         await codes
           .send(await addressAsked(profile.username, profile.unconfirmed.email), profile)
           .catch((error: unknown) => {
-            // A repeated call has sent its code already.
+            // On a retry, the code has already been sent.
             if (!isRefusal(error, 'MAIL_CODE_PAUSED')) throw error
           })
       return profile
@@ -117,7 +117,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
       const asked = await addressAsked(username, email)
       if (asked.isNew && (password !== undefined || !(await codes.wasSent(asked)))) {
         await requirePassword(username, password ?? '')
-        // One account must not have the venue write to stranger after stranger.
+        // Stop a single account from making the venue email one stranger after another.
         newAddresses.check(username)
         newAddresses.failed(username)
       }
@@ -163,7 +163,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
   }
 }
 
-/** The window books only to whoever is signed in, and a shop knows whom it has signed up. */
+/** The kiosk attributes orders only to the signed-in customer, and a shop knows the customers it has registered. */
 const sightOf =
   ({ unconfirmed }: Profile) =>
   ({ seller }: Pick<Order, 'seller'>) =>

@@ -25,15 +25,14 @@ export interface WritingCall {
 }
 
 export interface ApiAttempt {
-  /** The same for every repetition of the call. It is the id of whatever the call makes. */
+  /** The same for every retry of the call. Used as the id of anything that the call creates. */
   callId: string
 }
 
 /**
- * Carries a call out once, and gives every repetition the same outcome, at whichever till. The till that first writes
- * the call's key does the work. If it dies, a repetition does the work again under the same ids, which the services
- * recognise.
- * @param work throws only where the outcome is open, so that the call can be repeated
+ * Makes a call idempotent: it runs once, and every retry gets the same outcome at any till. The first till to write the
+ * call's key does the work. If that till dies, a retry repeats the work with the same ids, which the services recognise.
+ * @param work must throw only when the outcome is unknown, so that the call can be retried
  * @throws `KEY_UNKNOWN`, `CALL_ID_REUSED`, `CALL_RUNNING`
  */
 export type Once = (
@@ -42,9 +41,9 @@ export type Once = (
 ) => Promise<{ outcome: ApiCallOutcome; isRepeated: boolean }>
 
 const lookEveryMs = 25
-/** How long a repetition waits for another till. */
+/** How long a retry waits for another till. */
 const waitForMs = 10_000
-/** No attempt takes this long: the till that began it has given up. */
+/** An attempt older than this is assumed to have been abandoned by the till that started it. */
 const givenUpAfterMs = 60_000
 
 interface CallsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
@@ -54,7 +53,7 @@ interface CallsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'c
 
 export function createOnce({ connection, replica, terminalId, clock, lease, auditLog }: CallsOptions): Once {
   const kind = keyspace.apiCall
-  /** The last attempt at each call that runs here. The next one waits for it. */
+  /** The latest attempt at each call running on this till. The next attempt waits for it. */
   const turns = new Map<string, Promise<unknown>>()
 
   const isOthers = ({ terminalId: owner, at }: StoredCall) =>
@@ -62,7 +61,10 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
     replica.state.presences.has(owner) &&
     clock.now() - Date.parse(at) < givenUpAfterMs
 
-  /** A full store takes no call, but still knows those that have ended. One that has only begun may have made its order. */
+  /**
+   * A full store accepts no new calls, but can still return the outcome of finished ones. An unfinished call may have
+   * created its order.
+   */
   async function endedCall(key: string, full: ClusterFailure): Promise<KeyValue> {
     const kv = await connection.get(key)
     if (!kv) throw new Refusal('STORAGE_FULL', {})
@@ -70,7 +72,7 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
     return kv
   }
 
-  /** Makes the call this till's, unless it has an outcome. */
+  /** Claims the call for this till, unless it already has an outcome. */
   async function claim(key: string, fingerprint: string) {
     let seen: KeyValue | undefined
     for (const giveUpAt = clock.monotonic() + waitForMs; clock.monotonic() < giveUpAt; ) {
@@ -82,7 +84,7 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
         seen = await connection.get(key)
         continue
       }
-      // The id follows from the call, so a repetition finds what the call made even where a restore lost its answer.
+      // The id is derived from the call, so a retry finds what the call created even if a restore lost its response.
       const callId = stored?.callId ?? v5(`${key} ${fingerprint}`, v5.URL)
       const claimed = { callId, fingerprint, terminalId, at: instantOf(clock) }
       try {
@@ -110,7 +112,8 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
       .digest('base64url')
     const { outcome: known, claimed, revision } = await claim(key, fingerprint)
     if (known) return { outcome: known, isRepeated: true }
-    // From here on the replica has all that was done before the call: revocations, and holds made at other tills.
+    // From here on, the replica includes everything that preceded the call, such as revocations and holds made at other
+    // tills.
     await replica.reached(revision)
     if (isRevoked(replica.state, call.key)) throw apiError('KEY_UNKNOWN')
     const outcome = await work({ callId: claimed.callId })
@@ -121,7 +124,7 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
         success: [put(key, kind.encode({ ...claimed, outcome }), { ignoreLease: true })],
         entry: { actor: actorOf(call.key).username, action: 'api-called', subject: key, detail },
       })
-      // The work is done, so the program must not hear that nothing has changed.
+      // The work is done, so the client must not be told that nothing changed.
       .catch((error: unknown) => Promise.reject(isFull(error) ? unknownAfter(error) : error))
     if (!written.succeeded) throw apiError('CALL_RUNNING')
     await replica.reached(written.revision)

@@ -23,7 +23,7 @@ function arena() {
   return { channel, sell }
 }
 
-it('tells which of 50,000 places are not free in under 10 kB, when half are sold at random', () => {
+it('encodes which of 50,000 places are unavailable in under 10 kB when half are sold at random', () => {
   const { channel, sell } = arena()
   const random = seededRandom(1)
   const slots = Array.from({ length: capacity }, (_, slot) => slot)
@@ -34,7 +34,7 @@ it('tells which of 50,000 places are not free in under 10 kB, when half are sold
   expect(slots.filter(slot => (bits.charCodeAt(slot >> 3) >> (slot & 7)) & 1)).toEqual(sold)
 })
 
-it('makes one message for all readers at a revision, and starts over for one who is too far behind', () => {
+it('builds one message for all readers at a revision, and starts over for a reader that is too far behind', () => {
   const { channel, sell } = arena()
   for (let slot = 0; slot < 1_001; slot++) sell([slot])
   expect(channel.bytesSince(1_000)).toBe(channel.bytesSince(1_000))

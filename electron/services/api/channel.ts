@@ -2,23 +2,23 @@ import type { Availability, ProgrammeUpdate } from '#shared/api/http/programme'
 import { canBeTaken } from '#shared/selling/occupancy'
 import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../data/replica'
 
-/** How many changes a client may have missed and still get only those. */
+/** The maximum number of missed changes that a client can catch up on without a full snapshot. */
 const remembered = 1_000
 
 /**
- * The news of one event. A reader is only a revision: what it gets is everything since then, merged into one message,
- * so a slow reader costs no queue. Readers at the same revision share one message.
+ * The updates for one event. A reader's only state is a revision. It receives everything since then merged into one
+ * message, so slow readers need no queue. Readers at the same revision share a message.
  */
 export interface Channel {
   /** The revision of the last change. */
   readonly revision: number
   availability(): Availability
-  /** The revision that a position names; 0 for one that this cluster did not give. */
+  /** The revision that a position refers to, or 0 if this cluster did not issue the position. */
   revisionAt(position: string | undefined): number
   since(revision: number): ProgrammeUpdate
-  /** The same as the bytes of its JSON. */
+  /** Like `since`, but serialised as JSON bytes. */
   bytesSince(revision: number): Buffer
-  /** Notes what the replica has changed. @returns whether it concerns this event */
+  /** Records a change from the replica. @returns whether it affects this event */
   take(touched: Touched, revision: number): boolean
 }
 
@@ -30,7 +30,7 @@ interface ChannelChange {
 
 export function openChannel(replica: Replica, eventId: string): Channel {
   let { revision } = replica.state
-  /** A reader at this revision or later can go on from `past`. */
+  /** A reader at this revision or later can catch up from `past`. */
   let knownSince = revision
   let past: ChannelChange[] = []
   let whole: Availability | undefined
@@ -95,7 +95,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   }
 }
 
-/** One bit for each slot that is not free, up to the last such slot, as base64. 50,000 seats are at most 8.4 kB. */
+/** A base64 bitmap of the unavailable slots, up to the last such slot. 50,000 seats take at most 8.4 kB. */
 function bitsOf(states: string): string {
   const bits = Buffer.alloc(Math.ceil(states.length / 8))
   for (let slot = 0; slot < states.length; slot++)

@@ -3,16 +3,16 @@ import type { Uses } from '../../terminal/uses'
 import { type Channel, openChannel } from './channel'
 import { publishedInventory } from './programme'
 
-/** How long an event's changes are kept after its last reader, so that a client that comes back goes on. */
+/** How long an event's changes are kept after its last reader leaves, so that a reconnecting client can resume. */
 const keptForMs = 10 * 60_000
 
-/** The channels of the events that programs have asked for. */
+/** The channels for the events that API clients have requested. */
 export interface Channels {
   /** @throws Refusal `NOT_FOUND` */
   of(eventId: string): Channel
-  /** Calls `listener` after each change of the event. @returns how to stop it */
+  /** Calls `listener` after each change to the event. @returns a function that unsubscribes */
   listen(eventId: string, listener: () => void): () => void
-  /** What has changed since a position. If nothing has, waits up to `waitMs` for a change. */
+  /** The changes since a position. If there are none, waits up to `waitMs` for one. */
   next(eventId: string, after: string, waitMs: number): Promise<ProgrammeUpdate>
   close(): void
 }

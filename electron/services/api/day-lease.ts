@@ -1,7 +1,7 @@
 import { rememberedForMs } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 
-/** Keys that are written within this time share a lease, so that a day's keys do not all go at once. */
+/** Only keys written within this interval share a lease, so that a day's keys do not all expire together. */
 const sharedForMs = 5 * 60_000
 
 export interface DayLease {

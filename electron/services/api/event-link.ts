@@ -2,7 +2,7 @@ import type { ServerState } from '#shared/api/server-contract'
 import { eventPath } from '#shared/audience/links'
 import { publicLink, type ReplicaState } from '../../data/replica'
 
-/** The link that staff pass on to guests. Undefined if this till knows no address of the kiosk. */
+/** The link that staff give to customers. Undefined if this till has no address for the kiosk. */
 export function eventLink(
   state: ReplicaState,
   { settings, addresses }: ServerState,

@@ -11,7 +11,10 @@ import type { Unattended } from '../selling'
 import { basketsOf, isRevoked } from './keys'
 import { publishedInventory } from './programme'
 
-/* A hold is a basket of an unattended terminal. It is known by its order's id, which stays when the basket moves. */
+/*
+ * A hold is a basket on an unattended terminal. It is identified by its order id, which does not change when the basket
+ * moves.
+ */
 
 const basketOf = (state: ReplicaState, key: ApiKey, holdId: string) =>
   basketsOf(state, key).find(({ orderId }) => orderId === holdId)
@@ -42,7 +45,7 @@ export interface HoldRequest {
   tickets: WantedTickets
 }
 
-/** Holds all places or none. A hold that has this id already is the answer. */
+/** Holds all the places or none. If a hold with this id already exists, returns it. */
 export async function hold(
   terminal: Unattended,
   key: ApiKey,
@@ -55,7 +58,7 @@ export async function hold(
   return unlessRevoked(terminal, key, await selling.hold(actorOf(key), request))
 }
 
-/** Replaces a hold's places in one transaction, so a refusal leaves it as it was. Its end stays. */
+/** Replaces a hold's places in one transaction, so a refusal leaves it unchanged. Its expiry time stays the same. */
 export async function changeHold(
   terminal: Unattended,
   key: ApiKey,
@@ -74,7 +77,7 @@ export async function extendHold(terminal: Unattended, key: ApiKey, holdId: stri
   return unlessRevoked(terminal, key, await terminal.selling.baskets.extend(actorOf(key), ids))
 }
 
-/** Frees a hold that was written while its key was being revoked. */
+/** Releases a hold that was written while its key was being revoked. */
 async function unlessRevoked(
   { selling, replica }: Unattended,
   key: ApiKey,
@@ -86,7 +89,7 @@ async function unlessRevoked(
   throw apiError('KEY_UNKNOWN')
 }
 
-/** Tickets of one type are one wish, so that an adult and a child sit together. */
+/** Tickets of the same type are requested together, so that an adult and a child get adjacent seats. */
 function wantedOf(state: ReplicaState, tickets: WantedTickets): PlaceSelection[] {
   const together = new Map<string, PlaceSelection & { pick: 'best' }>()
   const others: PlaceSelection[] = []
@@ -104,14 +107,14 @@ function wantedOf(state: ReplicaState, tickets: WantedTickets): PlaceSelection[]
   return [...others, ...together.values()]
 }
 
-/** Frees a hold, whichever till has it. One that has ended counts as freed. */
+/** Releases a hold, whichever till has it. A hold that has already ended counts as released. */
 export async function release({ selling, replica, terminalId }: Unattended, key: ApiKey, holdId: string) {
   const basket = basketOf(replica.state, key, holdId)
   if (basket?.terminalId === terminalId) await selling.release(basket.basketId)
   else if (basket) await selling.baskets.free(actorOf(key), basket)
 }
 
-/** Brings a hold to this terminal, where it can be sold. @returns its basket's id here */
+/** Moves a hold to this terminal so that it can be sold. @returns its basket id on this terminal */
 export async function fetchHold(
   { selling, replica, terminalId: here }: Unattended,
   key: ApiKey,

@@ -31,10 +31,10 @@ export const keyWithSecret = (state: ReplicaState, secret: string): ApiKey | und
 export const isRevoked = (state: ReplicaState, { keyId }: ApiKey): boolean =>
   !keysIn(state).some(key => key.keyId === keyId)
 
-/** No supervisor stands beside a program, so the selling service refuses whatever needs one. */
+/** API clients have no supervisor, so the selling service refuses anything that needs approval. */
 export const unapproved = (key: ApiKey): Approved => ({ ...actorOf(key), approvedBy: undefined })
 
-/** The baskets that a key holds, at whichever till. */
+/** The baskets that a key holds, across all tills. */
 export const basketsOf = (state: ReplicaState, key: ApiKey) =>
   [...state.baskets.values()]
     .map(({ value }) => value)
@@ -50,7 +50,7 @@ export async function makeApiKey(
   request: Input<'apiKeys', 'create'>,
   onWritten = async (_revision: number) => {},
 ) {
-  // Beside a task that it does not know, an older till could revoke no key. A share it would ignore.
+  // An older till could not revoke any key if one had a task it did not recognise, and it would ignore a share limit.
   if (
     (request.task === 'door' || isLimited(request)) &&
     !(await reachesNow(options.connection, formatVersions.changes))
@@ -85,7 +85,7 @@ const counted = (name: string, orders: Order[]) => ({
   places: orders.flatMap(({ lines }) => lines).length,
 })
 
-/** A hold or a reservation has ended meanwhile. */
+/** Ignores the refusal when a hold or reservation has ended in the meantime. */
 function unlessRefused(error: unknown): undefined {
   if (!isRefusal(error)) throw error
 }
@@ -130,7 +130,8 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
     async releaseUnpaid(by, { name }) {
       const released: Order[] = []
       for (const { orderId } of (await reservations()).get(name) ?? []) {
-        // A locked reservation may have been paid. Without an approval, one that has just got a deposit is refused.
+        // Skip a locked reservation, which may have been paid. Passing no approval also protects one that has just
+        // received a deposit.
         if (locksIn(replica.state).has(orderKey(orderId))) continue
         const order = await selling
           .releaseReservation(
@@ -164,7 +165,7 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
           onWritten,
         }
       })
-      // A hold that is made after this look finds the key revoked, and frees itself.
+      // A hold created after this check sees that the key is revoked, and releases itself.
       for (const { terminalId, basketId } of revoked ? basketsOf(replica.state, revoked) : [])
         await selling.baskets.free(by, { terminalId, basketId }).catch(unlessRefused)
     },

@@ -8,18 +8,18 @@ import type { Uses } from '../../terminal/uses'
 import { allOrders, type OrderRecord, orderIn } from '../orders'
 import { shopsOf } from './own-orders'
 
-/** What the lists choose and sort an order by. */
+/** The order fields that the lists filter and sort by. */
 export interface OrderIndexEntry extends Pick<Order, 'orderId' | 'number' | 'buyer' | 'startedAt'> {
   modRevision: number
   shops: string[]
-  /** Also the events whose tickets it has lost or exchanged. */
+  /** Includes events whose tickets were cancelled or exchanged. */
   eventIds: string[]
 }
 
 interface Indexed {
   /** Revisions can be compared only within one restore epoch. A restore begins a new one. */
   era: string
-  /** The entries have every change up to this revision, and perhaps later ones. */
+  /** The entries include every change up to this revision, and possibly later ones. */
   revision: number
   /** No till can have seen a later revision. */
   clusterRevision: number
@@ -34,9 +34,9 @@ function entryOf({ order, kv: { modRevision } }: OrderRecord): OrderIndexEntry {
 }
 
 /**
- * Keeps a small entry for each order, because no key of the cluster leads from a shop or an event to an order that has
- * no places any more. The first call reads all orders, and later ones only those that the watch has reported. Nothing
- * is read from etcd's history, so a compaction changes nothing.
+ * Keeps a small entry for each order, because the cluster has no index from a shop or an event to an order with no
+ * remaining places. The first call reads all orders; later calls read only those reported by the watch. Nothing is read
+ * from etcd's history, so compaction has no effect.
  */
 export function createOrderIndex({ connection, replica }: Uses<'connection' | 'replica'>) {
   let known: { era: string; entries: Map<string, OrderIndexEntry>; changed: Set<string> } | undefined
@@ -46,7 +46,10 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
     for (const key of orders) known?.changed.add(key)
   })
 
-  /** Each sale and step moves a ledger, so the newest ledger says how far the replica must be. */
+  /**
+   * Every sale and step updates a terminal's sequences, so the newest `ledger:` key gives the revision that the replica
+   * must reach.
+   */
   async function catchUp(): Promise<number> {
     const prefix = keyspace.ledger.prefix()
     const { kvs, revision } = await connection.range(prefix, prefixEnd(prefix), { keysOnly: true })
@@ -79,7 +82,7 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
   }
 
   return {
-    /** Has all that any till did before the call. @throws ClusterFailure */
+    /** Includes everything that any till did before the call. @throws ClusterFailure */
     read: () => catchUp().then(revision => oneAtATime.execute(() => update(revision))),
     close,
   }

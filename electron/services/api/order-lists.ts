@@ -8,7 +8,7 @@ import { maySee } from './own-orders'
 const pageSize = 20
 const changesAtOnce = 100
 
-/** A row's place in a list: by a number, and then by id. A page begins after a place, whatever became of its row. */
+/** A row's sort position: a number, then the id. A page starts after a position, even if that row has since changed or gone. */
 type OrderListPosition = readonly [rank: number, orderId: string]
 const compare = ([rank, id]: OrderListPosition, [otherRank, otherId]: OrderListPosition) =>
   rank - otherRank || Number(id > otherId) - Number(id < otherId)
@@ -24,7 +24,7 @@ export function readPosition(after: string, form: RegExp): string[] {
   })
 }
 
-/** The first rows after a place. It keeps only those, so that a page does not sort all orders of the venue. */
+/** The first rows after a position. Only those are kept, to avoid sorting all the venue's orders for each page. */
 function firstAfter(entries: OrderIndexEntry[], placeOf: (entry: OrderIndexEntry) => OrderListPosition, after: OrderListPosition, count: number) {
   const rows: { entry: OrderIndexEntry; place: OrderListPosition }[] = []
   const trim = () => rows.sort((a, b) => compare(a.place, b.place)).splice(count + 1)
@@ -36,7 +36,7 @@ function firstAfter(entries: OrderIndexEntry[], placeOf: (entry: OrderIndexEntry
   return { page: rows.slice(0, count).map(row => row.entry), next: rows[count] && rows[count - 1]?.place }
 }
 
-/** The API's lists of orders. Their positions are valid at every till. */
+/** The API's order lists. Their positions are valid at every till. */
 export function createOrderLists(options: Uses<'connection' | 'replica'>) {
   const { connection, replica } = options
   const index = createOrderIndex(options)
@@ -54,7 +54,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
     }, modRevision)
 
   return {
-    /** By the time at which their sale began, which never changes. */
+    /** Sorted by the time the sale started, which never changes. */
     async newestFirst(fits: (entry: OrderIndexEntry) => boolean, after: string | undefined) {
       const [atMs = 'Infinity', orderId = ''] = after ? readPosition(after, /^at(-?\d+)\.(.+)$/) : []
       const { page, next } = firstAfter(
@@ -69,7 +69,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
       }
     },
 
-    /** By their last change, the earliest first. A position from before a restore leads to the beginning. */
+    /** Sorted by last change, oldest first. A position from before a restore restarts from the beginning. */
     async changed(key: ApiKey, after: string | undefined) {
       const [givenRestoreEpoch, given, orderId = ''] = after
         ? readPosition(after, /^([\da-f]{12})\.(\d+)\.(.+)$/)
@@ -83,9 +83,9 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
         from,
         changesAtOnce,
       )
-      // The till that gave the position may be ahead of this one.
+      // The till that issued the position may be ahead of this one.
       const end = next ?? (from[0] > revision ? from : [revision, lastId])
-      // An order that has just changed again comes with the next call.
+      // An order that has just changed again is returned by the next call.
       const orders = (await read(page)).flatMap(({ order, kv }) => (kv.modRevision > revision ? [] : order))
       return { orders, position: [restoreEpoch, ...end].join('.'), hasMore: next !== undefined, isFromStart }
     },

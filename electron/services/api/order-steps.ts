@@ -16,17 +16,20 @@ import { withStoredCodes } from './payments'
 import { publishedInventory } from './programme'
 import { explained, situationOf } from './situations'
 
-/** What one call can do to an order that its key may reach. */
+/** The operations that a call can perform on an order that its key has access to. */
 export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { key: ApiKey }, order: Order) {
   const { selling, replica } = terminal
   const by = unapproved(key)
   const step = { orderId: order.orderId, operationId: callId }
   return {
-    /** Pays a reservation. The program has charged its cards already, so one step books it all. */
+    /** Pays for a reservation. The client has already charged the cards, so a single step books everything. */
     pay: async ({ payments }: ApiInput<'createPayment'>) =>
       selling.collectPaid(by, { ...step, payments: await withStoredCodes(terminal, payments) }),
 
-    /** @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer has touched a sale: it may have taken cash, or printed */
+    /**
+     * @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer kiosk has handled the sale, because it may have taken
+     * cash or printed tickets
+     */
     async cancel() {
       const { status, steps = [] } = order
       if (status !== 'sold' && status !== 'void')
@@ -52,7 +55,10 @@ export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { ke
         .catch(error => Promise.reject(explained(error, situation)))
     },
 
-    /** A card refund without a reference would be one that a till's card terminal is to make. @throws `NOT_DUE` */
+    /**
+     * Always sets a reference, because a card refund without one is treated as a job for a till's card terminal. @throws
+     * `NOT_DUE`
+     */
     payBack: ({ refundId, reference = key.name }: ApiInput<'createRefund'>) =>
       selling.paidByShop(by, { ...step, shop: key.name, refundId, reference }).catch((error: unknown) => {
         throw isRefusal(error, 'ORDER_IS') ? apiError('NOT_DUE') : error

@@ -13,10 +13,10 @@ import { withStoredCodes } from './payments'
 import { publishedInventory } from './programme'
 import type { WithinShare } from './share'
 
-/** `buyer` is asked only for an order that is not made yet: a repetition may come after its customer has left. */
+/** `buyer` is called only if the order does not exist yet, because a retry may arrive after the customer has left. */
 type OrderRequest = NewOrder & { buyer(): Promise<string | undefined>; withinShare: WithinShare }
 
-/** Sells or reserves the places of a hold. With `tickets` it holds them first, and frees them if it is refused. */
+/** Sells or reserves the places of a hold. If `tickets` is given, holds them first and releases them on a refusal. */
 export async function makeOrder(
   terminal: Unattended,
   key: ApiKey,
@@ -37,7 +37,7 @@ export async function makeOrder(
   })
 }
 
-/** @throws Refusal `ORDER_EXISTS` if another call has made the order, from the same hold */
+/** @throws Refusal `ORDER_EXISTS` if another call created the order from the same hold */
 function requireMadeBy(callId: string, order: Order): Order {
   if (order.callId === callId) return order
   throw new Refusal('ORDER_EXISTS', { orderId: order.orderId, number: order.number })
@@ -61,7 +61,7 @@ async function orderHold(
     .order
 }
 
-/** A reservation ends by the start of its first event. For one that has begun, it ends with the sale. */
+/** A reservation expires no later than the start of its first event or, if that event has started, the end of its sale. */
 function reservedUntil(
   { replica, clock }: Unattended,
   tickets: { eventId: string }[],

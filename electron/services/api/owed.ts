@@ -5,7 +5,7 @@ import { sum } from '#shared/orders/worth'
 import type { Connection } from '../../cluster/etcd/model'
 import { allOrders } from '../orders'
 
-/** The refunds that a key's shop has yet to pay. No index leads to them, so all orders are searched. */
+/** The refunds that a key's shop has yet to pay. They are not indexed, so all orders are scanned. */
 export async function owedBy(connection: Connection, { name }: ApiKey): Promise<Unfinished['owed']> {
   const amounts = new Map<string, number[]>()
   for await (const { order } of allOrders(connection, { where: kv => kv.value.includes('"due"') }))

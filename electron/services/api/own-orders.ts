@@ -6,7 +6,7 @@ import { locksIn } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
 
-/** The names of the keys whose order this is: the one that made it, and the one that paid it. */
+/** The names of the keys that own this order: the one that created it and the one that paid for it. */
 export const shopsOf = ({ seller, steps = [] }: Order): string[] =>
   [seller, ...steps.filter(({ action }) => isAction(action, 'sale')).map(({ by }) => by)].flatMap(
     actor => keyNameOf(actor) ?? [],
@@ -16,8 +16,8 @@ export const maySee = (key: ApiKey, shops: readonly string[]): boolean =>
   key.task === 'read-sales' || shops.includes(key.name)
 
 /**
- * The order, if it is this key's to see.
- * @param isCustomers is asked about an order that others made
+ * Returns the order if this key may see it.
+ * @param isCustomers decides access to an order that was created by others
  * @throws Refusal `LOCKED_AFTER_RESTORE` for an order that is missing or out of date
  */
 export async function orderFor(

@@ -3,7 +3,7 @@ import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { storedCode } from '../codes'
 
-/** A program passes a gift card's code on as the guest has typed it. */
+/** API clients pass on a gift card code exactly as the customer typed it. */
 export const withStoredCodes = (
   { connection }: Uses<'connection'>,
   payments: ApiInput<'createPayment'>['payments'],

@@ -29,7 +29,7 @@ interface Published {
   event: Event
 }
 
-/** Programs may still ask for an event that is no longer listed. @throws Refusal `NOT_FOUND`, also for a draft */
+/** API clients can still request an event that is no longer listed. @throws Refusal `NOT_FOUND`, including for a draft */
 export function publishedInventory({ inventories }: ReplicaState, eventId: string): Published {
   const inventory = inventories.get(eventId)
   const event = inventory?.event?.value
@@ -39,7 +39,7 @@ export function publishedInventory({ inventories }: ReplicaState, eventId: strin
 }
 
 /**
- * Whether an event is on at some time of a period. A bound is an instant, or a whole day on the venue's clock.
+ * Whether an event overlaps a period. Each bound is a timestamp, or a whole day in the venue's time zone.
  * @throws Refusal `BAD_REQUEST` if the period ends before it begins
  */
 function during({ from, until }: Pick<ApiInput<'listEvents'>, 'from' | 'until'>, timeZone: string) {
@@ -61,7 +61,7 @@ function following(position: string | undefined) {
     Date.parse(start) === Number(atMs) ? eventId > lastId : Date.parse(start) > Number(atMs)
 }
 
-/** What is on, as programs see it. */
+/** The programme as API clients see it. */
 export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll(): readonly string[] }) {
   const { replica, clock } = options
   const nowMs = () => venueClockMs(replica.state.presences, clock.now())
@@ -117,7 +117,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     ticketTypes: typesOf(inventory).map(type => offeredType({ inventory, event }, type)),
   })
 
-  /** The next one first. */
+  /** Soonest first. */
   const listed = (): Published[] =>
     [...replica.state.inventories.values()]
       .flatMap(inventory => {

@@ -7,11 +7,11 @@ export interface Allowance {
   isAllowed: boolean
   limit: number
   remaining: number
-  /** Until the count begins again. */
+  /** Seconds until the count resets. */
   resetSeconds: number
 }
 
-/** Counts a call of a key. A key's minute begins with its first call after the last one has ended. */
+/** Counts a call against a key. Each one-minute window starts with the key's first call after the previous window has ended. */
 export function createRateLimit(clock: Pick<Clock, 'monotonic'>) {
   const minutes = new Map<string, { endsAt: number; calls: number }>()
   return ({ keyId, perMinute: limit }: Pick<ApiKey, 'keyId' | 'perMinute'>): Allowance => {

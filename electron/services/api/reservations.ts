@@ -5,13 +5,13 @@ import { readEach } from '../../cluster/etcd/read-keys'
 import type { Uses } from '../../terminal/uses'
 import { orderIn } from '../orders'
 
-/** Once the counter has taken a deposit or written an invoice, a reservation is the venue's. */
+/** Once the counter has taken a deposit or issued an invoice, the reservation belongs to the venue. */
 const isUnpaid = (order: Order) =>
   order.status === 'reserved' && !order.invoice && depositedMinor(order) === 0
 
 /**
- * Reads a reservation again only when the replica has heard of a change.
- * @returns a function that gives the unpaid reservations that programs have made, by the name of the key
+ * Re-reads a reservation only when the replica reports a change.
+ * @returns a function that returns the unpaid reservations made through the API, by key name
  */
 export function followReservations({ connection, replica }: Uses<'connection' | 'replica'>) {
   type Read = Map<string, { modRevision: number | undefined; order: Order | undefined }>

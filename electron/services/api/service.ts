@@ -21,11 +21,11 @@ interface ApiOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clo
   freeToAll(): readonly string[]
 }
 
-/** What the API needs beside the counter's services. It exists only while the till serves the API. */
+/** The services that the API needs in addition to the counter's. They exist only while the till serves the API. */
 export function createApi(options: ApiOptions) {
   const { replica, clock } = options
-  // The unattended terminal's book is not in the cashier's way. It is kept, because the last counts are written after
-  // the till has begun to close.
+  // Use the unattended terminal's audit log to avoid blocking the cashier. The terminal is cached, because the final
+  // counts are written after the till has started to close.
   let terminal: Unattended | undefined
   const auditLog = async () => {
     terminal ??= await options.unattended()
@@ -36,12 +36,12 @@ export function createApi(options: ApiOptions) {
   const channels = createChannels(options)
   const orderLists = createOrderLists(options)
   return {
-    /** @throws `KEY_UNKNOWN`; `RECOVERING` while the keys may be a backup's */
+    /** @throws `KEY_UNKNOWN`; `RECOVERING` while the keys may be stale ones from a backup */
     keyWith(secret: string): ApiKey {
       if (options.recovery.isUnderWay.state()) throw apiError('RECOVERING')
       const key = keyWithSecret(replica.state, secret)
       if (!key) throw apiError('KEY_UNKNOWN')
-      // A failure here comes again where the book is needed.
+      // Safe to ignore: the error recurs when the audit log is actually needed.
       if (!terminal) auditLog().catch(() => {})
       return key
     },

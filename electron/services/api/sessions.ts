@@ -6,10 +6,10 @@ import { keyspace, passwordMark, rememberedForMs } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 
-/** Customers who are signed in through a program. A session works at every till, and only with its key. */
+/** Customers who are signed in through an API client. A session works at every till, but only with the key that opened it. */
 export interface ApiSessions {
   open(key: ApiKey, username: string): Promise<{ customerId: string; session: string; until: string }>
-  /** @throws Refusal `NOT_SIGNED_IN`, also once the customer is erased or merged, or has another password */
+  /** @throws Refusal `NOT_SIGNED_IN`, including after the customer is erased or merged, or their password changes */
   whose(key: ApiKey, session: string): Promise<string>
   end(key: ApiKey, session: string): Promise<void>
 }

@@ -9,7 +9,7 @@ import type { HoldRequest } from './holds'
 import { basketsOf } from './keys'
 import { followReservations } from './reservations'
 
-/** Runs `take` if the key's holds and reservations then stay within its share of each event. @throws `SHARE_USED_UP` */
+/** Runs `take` if the key's holds and reservations would stay within its share of each event. @throws `SHARE_USED_UP` */
 export type WithinShare = <Held>(
   terminal: Unattended,
   key: ApiKey,
@@ -26,13 +26,16 @@ interface Unpaid {
 const placesAt = (eventId: string, all: readonly Unpaid[]): number =>
   all.flatMap(({ lines }) => lines).filter(line => line.eventId === eventId).length
 
-/** A key's holds take turns at a till. Calls at several tills in the same moment can each get the last of the share. */
+/** A key's holds are serialised per till. Concurrent calls at different tills can each take the last of the share. */
 export function createShares(options: Uses<'connection' | 'replica'>): WithinShare {
   const { replica } = options
   const reservations = followReservations(options)
   const turns = new Map<string, BulkheadPolicy>()
 
-  /** The events in which a wish would pass the key's share. A hold can always shrink, and `take` refuses an unknown event. */
+  /**
+   * The events for which a request would exceed the key's share. A hold can always shrink, and `take` refuses an unknown
+   * event.
+   */
   function overrun(key: ApiKey, { holdId, tickets }: HoldRequest, all: readonly Unpaid[]) {
     return [...new Set(tickets.map(ticket => ticket.eventId))].flatMap(eventId => {
       const wanted = tickets
@@ -52,12 +55,12 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
   }
 
   async function requireRoom({ selling }: Unattended, key: ApiKey, request: HoldRequest) {
-    // In this order: a hold that becomes a reservation meanwhile must not be missed.
+    // Read in this order, so that a hold that turns into a reservation in between is not missed.
     const baskets = basketsOf(replica.state, key)
     let unpaid: readonly Unpaid[] = [...baskets, ...((await reservations()).get(key.name) ?? [])]
     const without = (gone: readonly Unpaid[]) =>
       unpaid.filter(({ orderId }) => !gone.some(order => order.orderId === orderId))
-    // Reservations that nobody came for must not close the shop for good. None goes unless that makes room.
+    // Uncollected reservations must not block the shop permanently. Release them only if that makes enough room.
     const overdue = overrun(key, request, unpaid).length > 0 ? await selling.overdue.noShows() : []
     for (const order of overrun(key, request, without(overdue)).length === 0 ? overdue : []) {
       const own = unpaid.filter(({ orderId }) => orderId === order.orderId)

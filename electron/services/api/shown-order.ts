@@ -11,7 +11,7 @@ import { withEventsNow } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { collectCode, ensureCollectSecret } from '../orders'
 
-/** A gift card's reference is its code, with which anybody can pay. */
+/** A gift card's reference is its code, which anyone could use to pay. */
 const withoutGiftCode = <Money extends Payment | Refund>(money: Money) =>
   money.method === 'gift' ? { ...money, reference: undefined } : money
 
@@ -37,7 +37,7 @@ export async function shownOrder(
     ...order,
     at: order.settledAt ?? order.startedAt,
     reservedUntil: runsOutAt(order),
-    // The id would tell a shop whether the venue knew the guest, and under which name.
+    // The id would reveal to a shop whether the venue already knew the customer, and under what name.
     customerId: sells && order.isForGuest ? undefined : order.buyer,
     collectCode: sells ? collectCode(reader, order) : undefined,
     dueMinor: stateOf(order).owes ? restMinor(order) : 0,
@@ -63,6 +63,6 @@ const shownRefund = (order: Order, key: ApiKey, refund: Refund): ApiOrder['refun
   paymentId: paymentBehind(order, refund)?.paymentId,
 })
 
-/** Programs know the ways to pay that their release had. */
+/** API clients only know the payment methods of the release they were written for. */
 const knownWay = <Way extends PaymentMethod>(method: Way) =>
   (isElsewhere({ method }) ? 'other' : method) as Exclude<Way, 'before' | 'agency'> | 'other'

@@ -11,7 +11,7 @@ import type { Uses } from '../../terminal/uses'
 const isCancelled = ({ inventories }: ReplicaState, eventId: string) =>
   inventories.get(eventId)?.event?.value.status === 'cancelled'
 
-/** What has become of a sold order's tickets, or of those for one event. Undefined while they are valid. */
+/** The status of a sold order's tickets, optionally for a single event. Undefined while they are valid. */
 export function situationOf(state: ReplicaState, order: Order, eventId?: string): ApiSituation | undefined {
   if (order.status !== 'sold') return undefined
   const isMeant = (line: Place) => line.eventId === (eventId ?? line.eventId)
@@ -19,7 +19,7 @@ export function situationOf(state: ReplicaState, order: Order, eventId?: string)
   return keptLines(order).some(isMeant) ? undefined : 'no-tickets'
 }
 
-/** A step's error, with the situation if that explains it. */
+/** Adds the situation to a step's error, if it explains the error. */
 export function explained(error: unknown, situation: ApiSituation | undefined): unknown {
   if (isRefusal(error, 'APPROVAL_NEEDED')) return new Refusal('APPROVAL_NEEDED', { situation })
   return isRefusal(error, 'ORDER_IS') ? new Refusal('ORDER_IS', { ...error.data, situation }) : error
@@ -27,7 +27,7 @@ export function explained(error: unknown, situation: ApiSituation | undefined): 
 
 const holdsRemembered = 10_000
 
-/** A cancellation leaves no trace of the holds that it frees, so a till remembers the events of those that it has made. */
+/** A cancellation leaves no trace of the holds it releases, so each till remembers the events of the holds it created. */
 export function createHeldEvents({ replica }: Uses<'replica'>) {
   const events = new Map<string, string[]>()
   return {
@@ -36,7 +36,7 @@ export function createHeldEvents({ replica }: Uses<'replica'>) {
       keepNewest(events, holdsRemembered)
       return hold
     },
-    /** A call's error, with the situation if the call named a hold whose event is cancelled. */
+    /** Adds the situation to a call's error, if the call referred to a hold whose event is cancelled. */
     explained(error: unknown, { keyId }: ApiKey, { holdId }: { holdId?: string }): unknown {
       if (!isRefusal(error, 'HOLD_EXPIRED')) return error
       if (!events.get(`${keyId} ${holdId}`)?.some(eventId => isCancelled(replica.state, eventId)))

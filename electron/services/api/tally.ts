@@ -6,13 +6,13 @@ import { instantOf } from '../../platform/clock'
 import type { AuditLog } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 
-/** A record for every read would outgrow the sales' own records within days, and would need a quorum. */
+/** Reads are recorded in batches. One record per read would outgrow the sales records within days, and would need a quorum. */
 const writeEveryMs = 5 * 60_000
-/** How long a till that closes waits for the cluster to take the last counts. */
+/** How long a closing till waits for the cluster to accept the final counts. */
 const lastWriteMs = 2_000
 
 export interface ApiCallCounter {
-  /** Notes a call that changed nothing, for the key's next record in the audit trail. */
+  /** Counts a read-only call towards the key's next record in the audit trail. */
   count(key: ApiKey, call: string): void
   close(): Promise<void>
 }

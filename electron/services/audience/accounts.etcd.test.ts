@@ -23,7 +23,7 @@ async function registered(email: string): Promise<TestKiosk> {
   return guest
 }
 
-it('lets a page of the audience call nothing but the audience’s procedures, signed in or not', async () => {
+it('restricts a kiosk page to the kiosk’s procedures, whether or not it is signed in', async () => {
   const others = Object.entries(contract).flatMap(([domain, procedures]) =>
     domain === 'audience' ? [] : Object.keys(procedures).map(name => [domain, name] as const),
   )
@@ -43,7 +43,7 @@ it('lets a page of the audience call nothing but the audience’s procedures, si
   })
 })
 
-it('row 4: a guest registers once, and never gets the history of a customer whom the counter entered', async () => {
+it('row 4: a customer registers once, and never gets the history of a customer entered at the counter', async () => {
   const { window } = foyer.guest()
   const person = { operationId: newId(), name: '<b>Ζωή</b> =1+1 李', email: 'zoe@example.org', password }
   for (let time = 0; time < 3; time++)
@@ -76,7 +76,7 @@ it('row 31: a customer signs up, out and in, and finds their purchases, favourit
   expect((await (await registered('other@example.org')).window.purchases({})).orders).toEqual([])
 })
 
-it('slows down a device that guesses passwords, whichever addresses it tries', async () => {
+it('throttles a device that guesses passwords, whichever addresses it tries', async () => {
   const { window } = foyer.guest({ at: 'network', address: '10.0.0.9' })
   const guesses = [1, 2, 3, 4, 5, 6].map(n =>
     refusalOf(window.signIn({ email: `${n}@example.org`, password })),
@@ -87,7 +87,7 @@ it('slows down a device that guesses passwords, whichever addresses it tries', a
   ])
 })
 
-it('lets the reservation of a customer go who erases themselves, and signs them out everywhere', async () => {
+it('releases the reservation of a customer who erases their account, and signs them out everywhere', async () => {
   const email = 'gone@example.org'
   const [here, there] = [await registered(email), foyer.guest()]
   await there.window.signIn({ email, password })
@@ -99,7 +99,7 @@ it('lets the reservation of a customer go who erases themselves, and signs them 
   expect(await refusalOf(there.window.signIn({ email, password }))).toEqual({ code: 'SIGN_IN_FAILED' })
 })
 
-it('signs a double out when it is merged, at the window and in a program, and says why it cannot sign in', async () => {
+it('signs a merged duplicate out of the kiosk and API clients, and explains why it cannot sign in', async () => {
   const login = { email: 'double@example.org', password }
   const guest = await registered(login.email)
   const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
@@ -113,7 +113,7 @@ it('signs a double out when it is merged, at the window and in a program, and sa
   expect((await shop('POST /orders', { tickets, session })).body.code).toBe('NOT_SIGNED_IN')
 })
 
-it('exports a customer’s orders without the staff’s names and words, and without gift card codes', async () => {
+it('exports a customer’s orders without staff names, staff notes or gift card codes', async () => {
   const { staff } = foyer
   const { window } = await registered('export@example.org')
   const buyer = (await staff.customerRecords.list({ text: 'export@', limit: 1 })).customers[0]?.username ?? ''
@@ -149,7 +149,7 @@ it('exports a customer’s orders without the staff’s names and words, and wit
   }
 })
 
-it('signs out a customer who does nothing, and serves their page again after a day', async () => {
+it('signs out an idle customer, and serves their page again after a day', async () => {
   const guest = await registered('idle@example.org')
   const basket = await chosen(guest, seats(9))
   foyer.pass(usualAudienceRules.idleMs - 10_000)

@@ -27,7 +27,7 @@ export function customerOf({ state: { customer } }: Visit) {
   return customer
 }
 
-/** Shows a change of the record on the customer's page, if they are still there. */
+/** Shows the updated record on the customer's page, if they are still there. */
 export function showProfile(visit: Visit, changed: Profile): CustomerProfile {
   const { customer } = visit.state
   const profile = shownProfile(changed)
@@ -43,7 +43,7 @@ export function signOut({ users }: KioskDependencies, visit: Visit): void {
   users.signOut(customer.token)
 }
 
-/** Keeps a customer signed in until they do nothing for too long, or their session ends for another reason. */
+/** Keeps a customer signed in until they are idle for too long or their session ends for another reason. */
 export function admit(
   parts: KioskDependencies,
   visit: Visit,
@@ -60,7 +60,7 @@ export function admit(
     else users.signOut(token)
   }
   const follow = async (standing = users.standing(token)) => {
-    // Each session listens to a signal of its own, because Node takes many listeners on the till's for a leak.
+    // Each session uses its own signal, because Node warns of a leak if the till's signal has many listeners.
     const closing = AbortSignal.any([parts.signal])
     while (standing?.state().is === 'open' && !closing.aborted)
       await standing.changed(standing.state(), closing)
@@ -72,7 +72,7 @@ export function admit(
   return shownProfile(profile)
 }
 
-/** What a customer does with their own account. No method takes a username: it is always the visit's. */
+/** Lets a customer manage their own account. No method takes a username; it always comes from the visit. */
 export function createAccounts(parts: KioskDependencies, visit: Visit) {
   const { accounts, customers, notifications } = parts
   const me = () => customerOf(visit).username
@@ -131,7 +131,7 @@ export function createAccounts(parts: KioskDependencies, visit: Visit) {
         const who = by()
         const { open } = await customers.erasureOf(who)
         const reserved = (await customers.orders(who.username)).filter(isPlainReservation)
-        // Nothing is let go unless the erasure can follow.
+        // Release nothing unless the erasure can go ahead.
         const number = open.find(one => !reserved.some(order => order.number === one))
         if (number) throw askAtCounter('staff-only', { number })
         for (const order of reserved) await letGo(parts, order)

@@ -19,18 +19,18 @@ import type { Visit } from './visit'
 
 export type KioskBaskets = Awaited<ReturnType<typeof openBaskets>>
 
-/** The guests' baskets. The core draws their ids, so a guest can name no basket but their own. */
+/** Kiosk customers' baskets. The core generates their ids, so a customer can only refer to their own basket. */
 export async function openBaskets(parts: KioskDependencies, terminal: Unattended, visits: ReadonlySet<Visit>) {
   const { replica, clock, signal } = parts
   const { selling } = terminal
   const reservations = await keepReservations(parts, terminal)
   const limits = createLimits(parts, visits, reservations)
-  /** One reservation at a time, so that two connections do not both get the last of a limit. */
+  /** One reservation at a time, so that two connections cannot both take the last places under a limit. */
   const reserving = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const of = ({ state }: Visit): Basket | undefined => state.basket && selling.basket(state.basket.basketId)
   const holding = new Set<Visit>()
 
-  /** A basket also ends by itself, or at a supervisor's word. */
+  /** A basket can also expire, or be released by a supervisor. */
   async function followEnds() {
     for await (const _ of selling.till.follow(undefined, signal))
       for (const visit of visits)
@@ -42,7 +42,7 @@ export async function openBaskets(parts: KioskDependencies, terminal: Unattended
     const { basket } = visit.state
     if (!basket) return
     await selling.release(basket.basketId).catch((error: unknown) => {
-      // Somebody else has it now.
+      // Someone else has it now.
       if (!isRefusal(error)) throw error
     })
     visit.set({ basket: undefined })
@@ -53,11 +53,11 @@ export async function openBaskets(parts: KioskDependencies, terminal: Unattended
     const held = of(visit)
     const before = held && visit.state.basket
     if (isDeepStrictEqual(before?.wanted, wanted)) return
-    // Giving places back needs no limit's leave, and no open sale.
+    // Releasing places is not subject to limits, and works even when sales are closed.
     const surplus = held && surplusOf(held.lines, wanted)
     if (!surplus) limits.toHold(visit, wanted)
     const { basketId, orderId } = before ?? { basketId: newId(), orderId: newId() }
-    // Noted first, so that guests who ask at the same moment count against the limit together.
+    // Record it first, so that concurrent requests count against the limit together.
     holding.add(visit)
     visit.set({ basket: { basketId, orderId, wanted } })
     try {
@@ -72,7 +72,7 @@ export async function openBaskets(parts: KioskDependencies, terminal: Unattended
     }
   }
 
-  /** The basket that the page means. @throws Refusal `HOLD_EXPIRED` */
+  /** The basket that the page refers to. @throws Refusal `HOLD_EXPIRED` */
   function required(visit: Visit, orderId: string): Basket {
     const basket = of(visit)
     if (basket?.orderId !== orderId) throw new Refusal('HOLD_EXPIRED', { stillFree: [], gone: [] })
@@ -116,7 +116,7 @@ export async function openBaskets(parts: KioskDependencies, terminal: Unattended
   }
 }
 
-/** Who buys, and in which language. */
+/** The buyer and their language. */
 export const whose = ({ state: { customer } }: Visit, language: string | undefined) => ({
   buyer: customer?.username,
   language: knownLanguage(language ?? customer?.profile.language),

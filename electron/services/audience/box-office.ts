@@ -10,18 +10,21 @@ import { shownBasket } from './shown'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
-/** What sells to all guests. It opens when it is first needed, and the unattended terminal with it. */
+/** The selling services shared by all kiosk customers. They are opened on first use, along with the unattended terminal. */
 export interface KioskShop {
   baskets: KioskBaskets
   serving: KioskServing
 }
 
-/** What one guest does with places and orders. */
+/** One customer's operations on places and orders. */
 export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: () => Promise<KioskShop>) {
   const byCode = (codes: string[]) =>
     slowed(parts, visit, { of: 'code', counts: 'refused' }, () => orderByCode(parts, codes))
 
-  /** Numbers run on, so a guesser can try many digits for one order, or the same digits for many. Both are slowed. */
+  /**
+   * Order numbers are sequential, so an attacker could try many card digits for one order, or the same digits for many.
+   * Both are throttled.
+   */
   function byCard(number: string, lastFour: string) {
     const guess = { of: 'card', counts: 'refused' } as const
     return slowed(parts, visit, { ...guess, about: 'of any order' }, () =>
@@ -31,7 +34,7 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
     )
   }
 
-  /** A basket whose order was given up can never be sold, so it goes, and the guest chooses again. */
+  /** A basket whose order was abandoned can never be sold, so release it and let the customer choose again. */
   async function unlessAbandoned(error: unknown): Promise<never> {
     if (isRefusal(error, 'ORDER_ABANDONED')) await (await shop()).baskets.release(visit)
     throw error
@@ -39,7 +42,7 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
 
   return {
     choose: ({ wanted }: Input<'audience', 'choose'>) =>
-      // Two equal wishes with another between them are two calls.
+      // Use a new id each time, because identical requests with a different one in between are separate calls.
       visit.inTurn(newId(), async () => {
         const { baskets } = await shop()
         await baskets.choose(visit, wanted)
@@ -82,7 +85,7 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
 
     collectByCard: ({ number, cardLastFour }: Input<'audience', 'collectByCard'>) =>
       visit.inTurn(`collect ${number} ${cardLastFour}`, async () => {
-        // Four digits are safe only where a person has to type them.
+        // Four digits are secure enough only where they must be typed by hand.
         if (visit.origin.at !== 'foyer') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
         const order = await byCard(number, cardLastFour)
         return (await shop()).serving.collect(visit, order)

@@ -8,7 +8,7 @@ import { confirmByMail } from './purchases'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
-/** How a guest gets into an account, and changes its address or password. */
+/** Lets a customer get into an account and change its email address or password. */
 export function createCredentials(parts: KioskDependencies, visit: Visit) {
   const { accounts, customers, users } = parts
   const me = () => customerOf(visit).username
@@ -21,7 +21,7 @@ export function createCredentials(parts: KioskDependencies, visit: Visit) {
     register: ({ operationId, ...person }: Input<'audience', 'register'>) =>
       visit.inTurn(`register ${operationId}`, () =>
         slowed(parts, visit, { counts: 'all', of: 'register' }, async () => {
-          // Derived, so that a retry makes no second customer and no page picks a username.
+          // Derived, so that a retry does not create a second customer and a page cannot choose the username.
           const username = v5(operationId, v5.URL)
           await accounts.register({ username }, { username, ...person })
           return enter(username, person.password)
@@ -50,7 +50,7 @@ export function createCredentials(parts: KioskDependencies, visit: Visit) {
     confirmAddress: (proof: Input<'audience', 'confirmAddress'>) =>
       visit.inTurn(JSON.stringify(['confirm', proof]), async () => {
         const profile = await accounts.confirmAddress(me(), proof)
-        // What was reserved before could not be mailed yet.
+        // Earlier reservations could not be emailed until now.
         for (const order of await customers.orders(profile.username))
           if (order.seller === windowSeller && order.status === 'reserved') await confirmByMail(parts, order)
         return showProfile(visit, profile)

@@ -8,8 +8,8 @@ import type { KioskDependencies } from './parts'
 import type { Origin, Visit } from './visit'
 
 /**
- * What a page can use of its till's devices: in the network, nothing. A real card terminal takes money only beside a
- * printer. A simulated one takes none, so it may leave the tickets to the counter.
+ * The till's devices that a page can use; a page on the network can use none. A real card terminal takes payments only if
+ * there is also a printer. A simulated one takes no money, so it may leave printing to the counter.
  */
 export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'>, { at }: Origin) {
   const till = at === 'foyer' ? replica.state.terminals.get(terminalId) : undefined
@@ -18,12 +18,12 @@ export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'
   return { prints, pays: device === 'simulated' || (device === 'driven' && prints) ? device : undefined }
 }
 
-/** Asks the printer itself. @throws Refusal `WINDOW_CANNOT` */
+/** Queries the printer directly. @throws Refusal `WINDOW_CANNOT` */
 export async function requirePaper({ paper }: KioskDependencies): Promise<void> {
   if ((await paper.look()).state !== 'ready') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
 }
 
-/** Has the card terminal take a payment, and shows the guest what it is doing. */
+/** Takes a payment on the card terminal, and shows the customer its progress. */
 export async function charge(
   parts: KioskDependencies,
   visit: Visit,

@@ -46,7 +46,7 @@ function dueBackOf({ replica }: Uses<'replica'>, order: Order): CustomerOrder['d
   return parts.filter(({ amountMinor }) => amountMinor > 0)
 }
 
-/** What has become of an order's performances, tickets and money. @param order as it is stored */
+/** The current status of an order's performances, tickets and payments. @param order the order as stored */
 export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
   const kept = keptLines(order)
   const removed = order.cancelled?.flatMap(({ lines }) => lines) ?? []

@@ -7,7 +7,7 @@ import type { KioskDependencies } from './parts'
 
 export { handOut, wasHandedOut } from './pickups'
 
-/** What the staff have to do with the kiosk. */
+/** The staff-facing side of the kiosk. */
 export const leftOrdersCapability = capability({
   alsoIn: ['training'],
   start(terminal: Terminal & { selling: SellingService }) {
@@ -18,7 +18,7 @@ export const leftOrdersCapability = capability({
   routes: ({ leftOrders }): Routes<'audienceDesk'> => ({ audienceDesk: leftOrders }),
 })
 
-/** The window itself. The router passes a guest's calls on to that guest's visit. */
+/** The kiosk itself. The router forwards each customer's calls to their visit. */
 export const audienceCapability = capability({
   start: (terminal: Terminal & Omit<KioskDependencies, 'pauses'>) => ({ audience: keepWindow(terminal) }),
 })

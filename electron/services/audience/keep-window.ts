@@ -6,8 +6,8 @@ import type { KioskDependencies } from './parts'
 import type { KioskService } from './service'
 
 /**
- * Loads the kiosk when its first page asks. The sales that an earlier run left half done there are ended at once, and its
- * reservations expire on time, with or without a page.
+ * Loads the kiosk on the first request from a page. Even without a page, kiosk sales left unfinished by an earlier run
+ * are resolved immediately, and reservations expire on time.
  */
 export function keepWindow(till: Omit<KioskDependencies, 'pauses'>): () => Promise<KioskService> {
   const { replica, terminalId, clock, signal, log } = till
@@ -38,7 +38,7 @@ export function keepWindow(till: Omit<KioskDependencies, 'pauses'>): () => Promi
           )
       })
   return async () => {
-    // At every call, because a restored backup may be older than the secret.
+    // Checked on every call, because a restored backup may predate the secret.
     await ensureCollectSecret(parts)
     return audience()
   }

@@ -14,10 +14,10 @@ import { readOrder } from '../orders'
 import type { DoneStep } from '../selling'
 import { endPickup, handOut } from './pickups'
 
-/** What the staff have to do with the kiosk: its rules, and the orders that it leaves to the counter. */
+/** The staff-facing side of the kiosk: its rules, and the orders that it refers to the counter. */
 export interface LeftOrders extends Service<'audienceDesk', 'rules' | 'setRules' | 'setCancelling'> {
   left(nothing: unknown, signal: AbortSignal | undefined): AsyncGenerator<{ orders: LeftOrder[] }, void, void>
-  /** An order is no longer left to the counter once a cashier has printed it, settled its card or taken it back. */
+  /** Removes an order from the counter's list once a cashier has printed it, settled its card payment or refunded it. */
   after(done: DoneStep): void
   close(): void
 }
@@ -28,7 +28,7 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
   const failed = (err: unknown) =>
     log.warn({ 'event.action': 'pickup-not-ended', err }, 'could not note that an order was handed out')
 
-  /** Those that the window has given up, and those of a window that has died. */
+  /** Pickups that the kiosk has given up on, and those of a kiosk that has crashed. */
   const leftNow = (): KioskCollection[] =>
     [...replica.state.pickups.values()].filter(
       ({ why, terminalId }) => why || !replica.state.presences.has(hostOf(replica.state, terminalId)),

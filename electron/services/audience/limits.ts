@@ -13,7 +13,7 @@ const countOf = (wanted: readonly PlaceSelection[], eventId?: string) =>
     .filter(want => eventId === undefined || want.eventId === eventId)
     .reduce((sum, want) => sum + (want.pick === 'slot' ? 1 : want.count), 0)
 
-/** What keeps one guest, and all of them together, from holding the venue. Each method throws a Refusal. */
+/** Limits that stop customers, individually or together, from holding all the seats. Each method throws a Refusal. */
 export function createLimits(
   parts: Uses<'replica' | 'clock'>,
   visits: ReadonlySet<Visit>,
@@ -35,7 +35,7 @@ export function createLimits(
       )
   }
 
-  /** The basket in the foyer does not count, so that nobody in the network can keep that machine from selling. */
+  /** The foyer kiosk's basket is not counted, so that users on the network cannot stop that kiosk from selling. */
   function requireShare(visit: Visit, wanted: readonly PlaceSelection[]) {
     const { sharePercent, placesAtMost } = rules()
     const others = [...visits].flatMap(other =>

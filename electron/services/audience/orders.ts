@@ -11,7 +11,7 @@ import { fateOf } from './fate'
 import type { KioskDependencies } from './parts'
 import { sellerOf } from './seller'
 
-/** A reservation without an invoice, a deposit or goods. All others are the counter's business. */
+/** A reservation without an invoice, a deposit or goods. All others must be handled at the counter. */
 export const isPlainReservation = (order: Order): boolean =>
   order.status === 'reserved' && !order.invoice && !order.goods && depositedMinor(order) === 0
 
@@ -44,10 +44,10 @@ async function withNumber(
   )?.order
 }
 
-/** A wrong code and a code of no order get the same answer. */
+/** A wrong code and a code for an unknown order get the same response. */
 const unknown = () => new Refusal('NOT_FOUND', { what: 'order', id: '' })
 
-/** Only a guest who has proved that the order is hers learns of its lock. A lost order is always locked. */
+/** Reveal the lock only to a customer who has proved that the order is theirs. A lost order is always locked. */
 function unlessLocked({ replica }: KioskDependencies, order: Order): Order {
   requireUnlocked(replica.state, 'order', order.orderId)
   return order
@@ -70,7 +70,7 @@ export async function orderByCard(parts: KioskDependencies, number: string, last
   throw unknown()
 }
 
-/** Lets a reservation go. Every try is the same step. */
+/** Releases a reservation. Retries use the same step id. */
 export async function letGo(parts: KioskDependencies, { orderId }: Order): Promise<Order> {
   const { selling } = await parts.unattended()
   const step = { orderId, operationId: `let-go.${orderId}`, why: 'let-go' } as const

@@ -7,7 +7,7 @@ const only = <From, Field extends keyof From>(from: From, ...fields: Field[]) =>
 
 const amounts = (all: Order['fees']) => all.map(one => only(one, 'name', 'amountMinor'))
 
-/** It names the fields that are shown, so that a field of a later release stays hidden. */
+/** Lists the visible fields explicitly, so that fields added by later releases stay hidden. */
 const ownOrder = (order: Order) => ({
   ...only(order, 'number', 'status', 'startedAt', 'settledAt', 'reservedUntil', 'currency', 'totalMinor'),
   ...only(order, 'customerName', 'customerPhone', 'language'),
@@ -23,8 +23,8 @@ const ownOrder = (order: Order) => ({
 })
 
 /**
- * A customer's export as they get it without the staff. It has no name of a cashier, no note or reason that the staff
- * wrote, and no code with which anybody could pay.
+ * The self-service version of a customer's export. It omits cashier names, staff notes and reasons, and any code that
+ * could be used to pay.
  */
 export const ownData = ({ records, orders, ...rest }: PersonExport) => ({
   ...rest,

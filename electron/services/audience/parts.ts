@@ -10,7 +10,7 @@ import type { SettingsService } from '../settings'
 import type { createSignInPauses, UserService } from '../users'
 import type { WaitingListService } from '../waiting'
 
-/** What the kiosk uses of its till. Whatever it sells, it sells at the unattended terminal. */
+/** The parts of the till that the kiosk uses. All its sales go through the unattended terminal. */
 export interface KioskDependencies extends TerminalParts {
   unattended(): Promise<Unattended>
   paper: Pick<PrintService, 'look' | 'handOver' | 'printReservation' | 'codedTickets'>

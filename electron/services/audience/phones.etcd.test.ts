@@ -34,7 +34,7 @@ async function setRules(change: Partial<KioskRules>) {
   await foyer.staff.audienceDesk.setRules({ seen, wanted: { ...seen, ...change } })
 }
 
-it('lets a basket grow by what is free, gives the last place to one of two phones, and always lets it shrink', async () => {
+it('lets a basket grow while places are available, gives the last place to one of two phones, and always lets it shrink', async () => {
   await foyer.staff.selling.hold({ ...newSale(), wanted: standing(13) })
   const [one, other] = [await phone('10.0.0.1'), await phone('10.0.0.2')]
   for (let count = 1; count <= 5; count++) await chosen(one, standing(count))
@@ -51,7 +51,7 @@ it('lets a basket grow by what is free, gives the last place to one of two phone
   expect(await held(one)).toBe(4)
 })
 
-it('keeps a phone’s basket for a short break and its sign-in for half a day, and gives them to nobody else', async () => {
+it('keeps a phone’s basket through a short break and its sign-in for half a day, and gives them to no other device', async () => {
   let guest = await phone('10.0.0.1')
   const { key } = guest
   async function lockedFor(minutes: number) {
@@ -81,7 +81,7 @@ it('keeps a phone’s basket for a short break and its sign-in for half a day, a
   await expect.poll(() => visitOf(guest)).toEqual({})
 })
 
-it('keeps a visit while one of its tabs is open, and only a device’s last four that are away', async () => {
+it('keeps a visit while one of its tabs is open, and keeps only a device’s last four disconnected visits', async () => {
   const open = await phone('10.0.0.1')
   await chosen(open, seats(9))
   const tab = await phone('10.0.0.1', open.key)
@@ -97,7 +97,7 @@ it('keeps a visit while one of its tabs is open, and only a device’s last four
   expect(await Promise.all([open, ...back].map(held))).toEqual([1, undefined, 1, 1, 1, 1])
 })
 
-it('keeps a reservation for a later day as long as the venue says, which older tills cannot be told', async () => {
+it('keeps a reservation for a later day for the configured time, a setting that older tills do not support', async () => {
   const stored = async () => JSON.parse((await foyer.keys.get(keyspace.config.audience.key()))?.value ?? '')
   await setRules({ placesAtMost: 8 })
   expect(await stored()).toMatchObject({ v: 1 })
@@ -145,7 +145,7 @@ it('shows each ticket’s newest code on its buyer’s phone, but not in the foy
     expect(JSON.stringify(elsewhere)).toMatch(/^(?!.*doorCode).*placeLabel/)
 })
 
-it('keeps the codes on the phone through a move, beside the new seats', async () => {
+it('keeps the codes on the phone after a move, and shows the new seats', async () => {
   const { halls, moves } = foyer.staff
   const { shown } = await withTickets(0, 1)
   const before = (await shown())?.lines ?? []
@@ -156,13 +156,13 @@ it('keeps the codes on the phone through a move, beside the new seats', async ()
   await moves.move({ ...asked, choices, operationId: newId() })
   const after = (await shown())?.lines ?? []
   expect(after).toMatchObject(before.map(({ slot }) => ({ slot: slot + 10, hasMoved: true })))
-  // A code also has the second in which it was shown.
+  // A code also contains the second at which it was shown.
   expect(after.map(({ doorCode = '' }) => scannedTicket(doorCode))).toMatchObject(
     before.map(({ slot }) => ({ place: { slot }, issue: 1 })),
   )
 })
 
-it('tells a buyer of a refund, a postponement and a cancellation, and what is due back', async () => {
+it('shows a buyer a refund, a postponement, a cancellation and any refund due', async () => {
   const { staff } = foyer
   const { order, places, shown } = await withTickets(0, 1, 2)
   const step = { orderId: order.orderId, operationId: newId(), reason: 'Ill' }
@@ -204,7 +204,7 @@ it('shows a reservation’s deposit, and no deadline once it has one', async () 
   ])
 })
 
-it('confirms a reservation by mail, and mails a customer’s own tickets on request, where the venue can', async () => {
+it('confirms a reservation by email, and emails a customer’s own tickets on request, if the venue can send email', async () => {
   const { staff } = foyer
   const guest = await withTickets(0)
   const { number, orderId } = guest.order

@@ -25,14 +25,14 @@ async function write(terminal: Unattended, orderId: string, why?: LeftWhy): Prom
   return succeeded
 }
 
-/** @returns false if another window has the order, or has left it to the counter */
+/** @returns false if another kiosk has the order, or has referred it to the counter */
 export const beginPickup = (terminal: Unattended, orderId: string): Promise<boolean> =>
   write(terminal, orderId)
 
 export const leaveToCounter = (terminal: Unattended, orderId: string, why: LeftWhy): Promise<unknown> =>
   write(terminal, orderId, why)
 
-/** Books what the card terminal has said. An unknown outcome leaves the order as it is. */
+/** Books the card terminal's result. An unknown outcome leaves the order unchanged. */
 export async function settle(
   terminal: Unattended,
   order: Order,
@@ -55,21 +55,21 @@ export async function settle(
 }
 
 /**
- * Ends a pickup that a crash or a failure has cut short. Nothing is charged or printed any more: the card's outcome is
- * booked, and an order that was paid, or may have been, goes to the counter.
- * @param operationId the step that was to pay a reservation. A start has settled those of earlier runs.
+ * Finishes a pickup that was interrupted by a crash or a failure. Nothing more is charged or printed. The card outcome is
+ * booked, and an order that was or may have been paid is referred to the counter.
+ * @param operationId the step that was meant to pay a reservation. Steps from earlier runs are settled at start-up.
  * @throws ClusterFailure
  */
 export async function clearUp(parts: KioskDependencies, orderId: string, operationId?: string): Promise<void> {
   const terminal = await parts.unattended()
-  // After these two, no late message can begin the payment or make the order.
+  // After these two calls, a delayed message can no longer start the payment or create the order.
   if (operationId) await terminal.selling.settleStep({ orderId, operationId })
   let order = (await terminal.selling.settle(orderId)) && (await readOrder(parts.connection, orderId))
   const card = order && openCard(order)
   if (order && card?.askedAt === terminal.terminalId)
     order = await settle(terminal, order, card, await parts.cardTerminal.lastWord(card.paymentId)).catch(
       (error: unknown) => {
-        // A supervisor was faster.
+        // A supervisor got there first.
         if (!isRefusal(error, 'ORDER_IS')) throw error
         return readOrder(parts.connection, orderId)
       },

@@ -6,11 +6,11 @@ import type { Uses } from '../../terminal/uses'
 
 const operationOf = ({ orderId }: Pick<Order, 'orderId'>) => `handed-out.${orderId}`
 
-/** Whether the tickets of an unattended terminal's order have gone to a printer, at whichever till. */
+/** Whether the tickets of an unattended terminal's order have been sent to a printer at any till. */
 export const wasHandedOut = ({ auditLog }: Uses<'auditLog'>, order: Order): Promise<boolean> =>
   auditLog.wasAdministered(operationOf(order))
 
-/** Records that an order's tickets go to a printer. @returns false if they have before */
+/** Records that an order's tickets are being printed. @returns false if they were printed before */
 export async function handOut({ auditLog }: Uses<'auditLog'>, by: Actor, order: Order): Promise<boolean> {
   const subject = keyspace.pickup.key(order.orderId)
   const { repeated } = await auditLog.administer({
@@ -22,7 +22,7 @@ export async function handOut({ auditLog }: Uses<'auditLog'>, by: Actor, order: 
   return !repeated
 }
 
-/** Nothing is left to do for the order, at the window or at the counter. */
+/** Marks the order as needing no further action at the kiosk or the counter. */
 export async function endPickup({ connection, replica }: Uses<'connection' | 'replica'>, orderId: string) {
   const { revision } = await connection.txn({ compare: [], success: [remove(keyspace.pickup.key(orderId))] })
   await replica.reached(revision)

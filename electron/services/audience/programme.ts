@@ -14,16 +14,16 @@ import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { shownChange, shownInventory, shownRow } from './shown'
 
-/** An event that guests may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
+/** An event that is visible to customers. @throws Refusal `NOT_FOUND` for a draft or a past event */
 export function requireListed({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {
   return found(listedEvent(replica.state.inventories.get(eventId), clock.now()), 'event', eventId)
 }
 
-/** What is on, live. A page that comes back gets a snapshot, because the fee may have changed meanwhile. */
+/** The live programme. A reconnecting page gets a snapshot, because the fee may have changed in the meantime. */
 export function createProgramme(parts: Uses<'replica' | 'clock'>) {
   const { replica, clock } = parts
   const charges = () => venueCharges(replica.state)
-  /** All visits get the same row after a sale, so its free places are looked for once. A free event has no price. */
+  /** All visits get the same row after a sale, so its available places are searched only once. A free event has no price. */
   const prices = new WeakMap<EventSummary, number | undefined>()
   const fromMinorOf = (row: EventSummary) => {
     if (!prices.has(row))
@@ -63,7 +63,7 @@ export function createProgramme(parts: Uses<'replica' | 'clock'>) {
   }
 }
 
-/** Follows a feed, and begins again with a snapshot whenever a fee changes. */
+/** Follows a feed, restarting with a snapshot whenever a fee changes. */
 async function* atEachFee<S, C>(
   replica: Replica,
   feed: Feed<S, C>,

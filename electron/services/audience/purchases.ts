@@ -18,17 +18,17 @@ import type { Visit } from './visit'
 
 const sendsMail = ({ replica }: KioskDependencies) => settingOf(replica.state, 'mail') !== undefined
 
-/** @returns the address that it goes to @throws Refusal `NO_MAIL_ADDRESS`, `ORDER_IS` */
+/** @returns the recipient's address @throws Refusal `NO_MAIL_ADDRESS`, `ORDER_IS` */
 async function mail(parts: KioskDependencies, order: Order, occasion: string): Promise<string> {
   const { orderId } = order
   const address = sendsMail(parts) && (await addressOfOrder(parts, order))
   if (!address) throw new Refusal('NO_MAIL_ADDRESS', {})
-  // Derived, so that no page picks the id of a step.
+  // Derived, so that a page cannot choose a step's id.
   await sendOrder(parts, sellerOf(parts), { orderId, operationId: v5(`${orderId} ${occasion}`, v5.URL) })
   return readableAddress(address)
 }
 
-/** Mails a new reservation's code, where that is possible. The reservation stands either way. @returns the address */
+/** Emails a new reservation's code if possible. The reservation is valid either way. @returns the address */
 export const confirmByMail = (parts: KioskDependencies, order: Order): Promise<string | undefined> =>
   mail(parts, order, 'reserved').catch((err: unknown) => {
     if (!isRefusal(err, 'NO_MAIL_ADDRESS'))
@@ -39,7 +39,7 @@ export const confirmByMail = (parts: KioskDependencies, order: Order): Promise<s
 const nextStartMs = (order: CustomerOrder) =>
   Math.min(Number.MAX_SAFE_INTEGER, ...comingIn(order).map(({ start }) => Date.parse(start)))
 
-/** A phone shows the same tickets that a mail would carry. */
+/** A phone shows the same tickets that an email would contain. */
 function withDoorCodes({ paper }: KioskDependencies, order: Order, shown: CustomerOrder): CustomerOrder {
   const coming = hasValidTickets(order) ? comingIn(shown).map(({ eventId }) => eventId) : []
   if (coming.length === 0) return shown
@@ -56,7 +56,7 @@ export function createPurchases(parts: KioskDependencies, visit: Visit, readOrde
   function purchase(order: Order) {
     const shown = shownOrder(parts, order)
     return {
-      // In the foyer, the next in the queue could photograph a code.
+      // In the foyer, the next person in the queue could photograph a code.
       ...(visit.origin.at === 'network' ? withDoorCodes(parts, order, shown) : shown),
       canBeMailed: sendsMail(parts) && comingIn(shown).length > 0,
     }
@@ -66,7 +66,7 @@ export function createPurchases(parts: KioskDependencies, visit: Visit, readOrde
     purchases: async () => ({
       orders: (await readOrders())
         .filter(({ lines }) => lines.length > 0)
-        // A basket whose card was declined is no purchase.
+        // A basket whose card was declined is not a purchase.
         .filter(({ status, reservedUntil, invoice }) => status !== 'released' || reservedUntil || invoice)
         .map(purchase)
         .sort((a, b) => nextStartMs(a) - nextStartMs(b)),

@@ -9,26 +9,26 @@ import { sellerOf } from './seller'
 
 interface KioskReservation {
   order: Order
-  /** What limits count its guest by. */
+  /** The identifiers under which the customer is counted towards limits. */
   names: readonly string[]
   stop(): void
 }
 
-/** The reservations that guests have at this window now. */
+/** The current reservations made through this kiosk. */
 export interface Reservations {
   note(order: Order, names: readonly string[]): void
-  /** Settles a reservation that had no answer, as soon as the cluster lets it, and notes it if it was made. */
+  /** Resolves a reservation with an unknown outcome as soon as the cluster is reachable, and records it if it succeeded. */
   findOut(orderId: string, names: readonly string[]): void
   placesOf(names: readonly string[]): number
   placesAt(eventId: string): number
 }
 
-/** Orders that are read side by side. */
+/** How many orders are read concurrently. */
 const readAtOnce = 32
 
 /**
- * Finds the window's reservations, and releases each when its time is over. A counter's stay until their places are
- * needed, but those of guests would pile up and make the venue look full.
+ * Finds the kiosk's reservations and releases each when it expires. Counter reservations stay until their places are
+ * needed, but kiosk ones would pile up and make the venue look full.
  */
 export async function keepReservations(parts: KioskDependencies, terminal: Unattended): Promise<Reservations> {
   const { connection, replica, clock, log, signal } = parts
@@ -39,7 +39,7 @@ export async function keepReservations(parts: KioskDependencies, terminal: Unatt
     kept.delete(key)
   }
 
-  /** Forgets an order that has ended or that the staff have taken over, and releases one whose time is over. */
+  /** Stops tracking an order that has ended or that staff have taken over, and releases one that has expired. */
   async function look(key: string, isDue: boolean) {
     const { orderId, reservedUntil } = kept.get(key)?.order ?? {}
     if (!orderId || !reservedUntil) return

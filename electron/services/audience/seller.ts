@@ -5,7 +5,7 @@ import { settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import type { Approved } from '../selling'
 
-/** Nobody approves anything for the window, so selling refuses it whatever needs a supervisor. */
+/** The kiosk has no supervisor, so the selling service refuses anything that needs approval. */
 export function sellerOf({ replica }: Uses<'replica'>): Approved {
   const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)
   return {

@@ -33,7 +33,7 @@ beforeEach(async () => {
 })
 afterEach(() => foyer[Symbol.asyncDispose]())
 
-it('row 33: a guest pays several ticket types at the card terminal, once however often the page asks', async () => {
+it('row 33: a customer pays for several ticket types at the card terminal, and is charged once however often the page retries', async () => {
   const guest = foyer.guest()
   const basket = await chosen(guest, [...seats(0, 1), ...standing(1)])
   expect((await firstOf(foyer.staff.selling.baskets({}))).value.baskets).toEqual([])
@@ -57,7 +57,7 @@ it('row 33: a guest pays several ticket types at the card terminal, once however
   await expect.poll(tills, untilReportsStart).toMatch(/T02.*9500/)
 })
 
-it('keeps a program’s cards apart from the card terminal’s, and lets it void nothing that the foyer has printed', async () => {
+it('keeps an API client’s card payments separate from the card terminal’s, and stops it voiding tickets printed in the foyer', async () => {
   const program = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
   const tickets = [{ eventId, ticketType: 'floor', priceType: 'adult', count: 1 }]
   const payments = [{ method: 'card', amountMinor: 15_00, cardLastFour: '4242' }]
@@ -76,7 +76,7 @@ it('keeps a program’s cards apart from the card terminal’s, and lets it void
     .toMatch(/"T01","[^"]*","card",4000\].*"T02","[^"]*","card",1500\]/)
 })
 
-it('takes no money without paper, and keeps the places after a declined card', async () => {
+it('takes no payment when out of paper, and keeps the places after a declined card', async () => {
   const guest = foyer.guest()
   const basket = await chosen(guest, seats(3))
   await foyer.printer.become('out-of-paper')
@@ -93,7 +93,7 @@ it('takes no money without paper, and keeps the places after a declined card', a
   expect(await guest.window.buy({ orderId })).toMatchObject({ is: 'printed' })
 })
 
-it('leaves a paid order to the counter when the paper ends, until a cashier prints it', async () => {
+it('refers a paid order to the counter when the paper runs out, until a cashier prints it', async () => {
   const guest = foyer.guest()
   foyer.printer.becomeAfter(1, 'off')
   const served = await guest.window.buy(await chosen(guest, seats(0, 1)))
@@ -111,7 +111,7 @@ it('leaves a paid order to the counter when the paper ends, until a cashier prin
   await expect.poll(collect).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'collected' })
 })
 
-it('sends a guest whose card got no answer to the counter, until a supervisor has settled the payment', async () => {
+it('sends a customer whose card payment got no response to the counter, until a supervisor settles the payment', async () => {
   const guest = foyer.guest()
   foyer.device.plan('reverses-itself')
   const served = await guest.window.buy(await chosen(guest, seats(0, 1)))
@@ -130,7 +130,7 @@ it('sends a guest whose card got no answer to the counter, until a supervisor ha
   await expect.poll(placesLeft).toBe(40)
 })
 
-it('lets a receipt wait for the signing device, also for one that is switched on later', async () => {
+it('holds a receipt for the signing device, even one that is switched on later', async () => {
   const { staff, printer } = foyer
   const guest = foyer.guest()
   const basket = await chosen(guest, seats(0))
@@ -141,7 +141,7 @@ it('lets a receipt wait for the signing device, also for one that is switched on
   expect(printer.sheets.at(-1)?.lines.join(' ')).toContain('Not signed')
 })
 
-it('finds out at the next start that the card was charged, and leaves the order to the counter', async () => {
+it('discovers at the next start that the card was charged, and refers the order to the counter', async () => {
   const guest = foyer.guest()
   const presented = foyer.device.nextCard()
   const buying = guest.window.buy(await chosen(guest, seats(0))).catch(() => {})
@@ -157,7 +157,7 @@ it('finds out at the next start that the card was charged, and leaves the order 
   expect((await auditKeyspace(foyer.keys)).kept).toEqual({ EUR: 40_00 })
 })
 
-it('makes an order’s code with a secret of the venue, which a restart keeps and the query window hides', async () => {
+it('derives an order’s code from a venue secret that survives a restart and is hidden in the query window', async () => {
   const home = phone('10.0.0.7')
   const basket = await chosen(home, seats(4))
   const { code, number } = await home.window.reserve(basket)
@@ -171,7 +171,7 @@ it('makes an order’s code with a secret of the venue, which a restart keeps an
   expect(printable(kv.key, kv.value)).toMatchObject({ collectSecret: '(hidden)' })
 })
 
-it('row 32: a guest reserves in the network, collects by code only once, and cancels where allowed', async () => {
+it('row 32: a customer reserves over the network, collects by code only once, and cancels where allowed', async () => {
   const [home, screen] = [phone('10.0.0.7'), foyer.guest()]
   const basket = await chosen(home, seats(4))
   expect(await refusalOf(home.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-card-terminal' })
@@ -214,7 +214,7 @@ it('takes no money for a reservation that a restore has locked', async () => {
   expect(foyer.device.books.made()).toEqual([])
 })
 
-it('knows an order by its number and its card, and slows down a guesser of digits or of numbers', async () => {
+it('finds an order by its number and card, and throttles guessing of either', async () => {
   const screen = foyer.guest()
   const { code, number } = await screen.window.reserve(await chosen(screen, seats(4)))
   await screen.window.collect({ codes: [code] })
@@ -231,7 +231,7 @@ it('knows an order by its number and its card, and slows down a guesser of digit
   expect(await screen.window.find({ codes: [code] })).toMatchObject({ number })
 })
 
-it('lets nobody hold the venue, and frees what a guest has left behind', async () => {
+it('stops anyone from holding all the seats, and releases places that a customer has abandoned', async () => {
   const wanted = { ...usualAudienceRules, placesAtMost: 4, reservedAtMost: 4, reserveForMs: 60_000 }
   await foyer.staff.audienceDesk.setRules({ seen: usualAudienceRules, wanted })
   const [one, twin, second, third] = [
@@ -257,7 +257,7 @@ it('lets nobody hold the venue, and frees what a guest has left behind', async (
   await expect.poll(placesLeft).toBe(40)
 })
 
-it('frees a reservation on time after a restart, before any guest has come', async () => {
+it('releases a reservation on time after a restart, before any customer connects', async () => {
   const home = phone('10.0.0.7')
   await home.window.reserve(await chosen(home, seats(4)))
   await foyer.restart()
@@ -269,13 +269,13 @@ it('frees a reservation on time after a restart, before any guest has come', asy
   await expect.poll(later).toBe(40)
 })
 
-/** The parts of a window that sells at this terminal. It has no devices and no customers. */
+/** The parts of a kiosk that sells through this terminal. It has no devices and no customers. */
 function windowAt({ parts }: UnluckyTerminal) {
   const some: Partial<KioskDependencies> = parts
   return some as KioskDependencies
 }
 
-it('counts a reservation whose answer was lost, and frees it although the first try fails', async () => {
+it('counts a reservation whose response was lost, and releases it even though the first attempt fails', async () => {
   const wanted = { ...usualAudienceRules, reservedAtMost: 1 }
   await foyer.staff.audienceDesk.setRules({ seen: usualAudienceRules, wanted })
   await using unlucky = await startUnluckyTerminal(foyer.keys.namespace)
@@ -302,7 +302,7 @@ it('counts a reservation whose answer was lost, and frees it although the first 
   await expect.poll(placesLeft).toBe(40)
 })
 
-it('lets no late message begin the payment of a reservation whose pickup was cleared up', async () => {
+it('stops a delayed message from starting the payment of a reservation whose pickup was cleaned up', async () => {
   await using unlucky = await startUnluckyTerminal(foyer.keys.namespace)
   const { selling, seller } = unlucky.till
   const { basketId, orderId } = await held(unlucky.till, 4)
@@ -314,7 +314,7 @@ it('lets no late message begin the payment of a reservation whose pickup was cle
   expect(await unlucky.arrive()).toEqual([false])
 })
 
-it('prints what a program has sold, once, for its code or for its number and card', async () => {
+it('prints an API client’s order once, given its code or its number and card', async () => {
   const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
   const { window } = foyer.guest()
   const login = { email: 'zoe@example.org', password: 'correct horse' }
@@ -336,7 +336,7 @@ it('prints what a program has sold, once, for its code or for its number and car
   expect([foyer.device.books.made(), foyer.printer.sheets.length]).toEqual([[], 2])
 })
 
-it('shows full prices and only whether a seat is free, and sells no comp and no draft', async () => {
+it('shows full prices and only whether a seat is available, and does not sell comps or drafts', async () => {
   const { keys, staff } = foyer
   const { selling: seen } = await staff.settings.read()
   const fee = { name: 'Fee', perTicketMinor: 1_50, currency: 'EUR' }

@@ -20,7 +20,7 @@ export type { Origin } from './visit'
 
 export type KioskService = ReturnType<typeof createAudience>
 
-/** The kiosk. Its pages get the methods of their own visit, and nothing else of the till. */
+/** The kiosk. Its pages can call only the methods of their own visit, and nothing else on the till. */
 export function createAudience(parts: KioskDependencies) {
   const { replica, clock } = parts
   const programme = createProgramme(parts)
@@ -74,7 +74,7 @@ export function createAudience(parts: KioskDependencies) {
       timeZone,
       businessDayStartsAt,
       languages: settingOf(replica.state, 'venue')?.languages,
-      // The list would name productions that are still drafts.
+      // The list would reveal productions that are still drafts.
       charges: { ...venueCharges(replica.state), productions: undefined },
       rules: audienceRulesOf(replica.state),
       at: origin.at,
@@ -111,12 +111,12 @@ export function createAudience(parts: KioskDependencies) {
   })
 
   return {
-    /** Begins to release expired reservations without waiting for a guest. @throws ClusterFailure */
+    /** Starts releasing expired reservations without waiting for a customer. @throws ClusterFailure */
     resume: async () => void (await shop()),
 
     /**
-     * The methods for a page's call. A connection is known by the signal that aborts when it ends.
-     * @param isActive the call shows that somebody is at the page
+     * The methods available to a page's call. A connection is identified by the signal that aborts when it closes.
+     * @param isActive whether the call indicates user activity
      */
     visitOf(origin: Origin, closed: AbortSignal, isActive: boolean) {
       const visit = visits.of(origin, closed)

@@ -19,21 +19,21 @@ import type { Visit } from './visit'
 
 export type KioskServing = ReturnType<typeof createServing>
 
-/** The order that is served, and for a reservation the step that begins its payment. */
+/** The order being served and, for a reservation, the step that starts its payment. */
 interface KioskSaleRef {
   orderId: string
   operationId?: string
 }
 
-/** Takes money and prints tickets, for one guest at a time: the till has one card terminal and one printer. */
+/** Takes payment and prints tickets for one customer at a time, because the till has one card terminal and one printer. */
 export function createServing(parts: KioskDependencies, terminal: Unattended) {
   const { replica, paper, clock, signal, log } = parts
   const { selling } = terminal
   let isBusy = false
-  /** Orders whose last try is still being ended. A new try would be taken for a part of it. */
+  /** Orders whose last attempt is still being cleaned up. A new attempt would be mistaken for part of it. */
   const clearing = new Set<string>()
 
-  /** Checks the devices, and then pays and prints the order that `begin` gives. */
+  /** Checks the devices, then takes payment for the order returned by `begin` and prints it. */
   async function serve(visit: Visit, sale: KioskSaleRef, dueMinor: number, begin: () => Promise<Order>) {
     const { pays, prints } = devicesAt(parts, visit.origin)
     if (dueMinor > 0 && !pays) throw new Refusal('WINDOW_CANNOT', { why: 'no-card-terminal' })
@@ -74,7 +74,7 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
     return { is: order.status === 'sold' ? 'at-counter' : 'unknown', order: shownOrder(parts, order) }
   }
 
-  /** A plain refusal has changed nothing. After any other failure, a late message may still change the order. */
+  /** A plain refusal means that nothing changed. After any other failure, a delayed message may still change the order. */
   async function giveUp({ orderId, operationId }: KioskSaleRef, error: unknown): Promise<never> {
     if (isRefusal(error) && error.code !== 'OUTCOME_UNKNOWN') await end(orderId)
     else later(orderId, () => clearUp(parts, orderId, operationId))
@@ -90,7 +90,7 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
     return { is: isOut ? 'printed' : 'at-counter', order: shownOrder(parts, order) }
   }
 
-  /** Tries once, and then goes on trying without keeping the guest waiting. */
+  /** Tries once, then retries in the background so that the customer is not kept waiting. */
   const end = (orderId: string) =>
     endPickup(parts, orderId).catch(() => later(orderId, () => endPickup(parts, orderId)))
 

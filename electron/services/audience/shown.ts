@@ -8,7 +8,7 @@ import { withFeeMinor } from '#shared/selling/charges'
 import type { Basket } from '#shared/selling/contract'
 import { canBeTaken, type SlotState, slotState } from '#shared/selling/occupancy'
 
-/* What guests get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
+/* Customer-facing views of the counter's data. The contract strips the other fields from rows and tickets. */
 
 const shownType = (type: TicketType, feeMinor: number): TicketType => ({
   ...type,
@@ -20,7 +20,7 @@ export const shownRow = (row: EventSummary, feeMinor: number): KioskEvent => ({
   fromMinor: row.fromMinor && row.fromMinor + feeMinor,
 })
 
-/** Without the two fields that name the staff. */
+/** Omits the two fields that identify staff. */
 const shownEvent = ({ cancellation: _by, move: _moved, ...event }: Event, feeMinor: number): Event => ({
   ...event,
   feeMinor,
@@ -63,7 +63,7 @@ export const shownChange = (
     ),
 })
 
-/** `lines` of an order or a basket, each at what it costs after discounts and with its fee. */
+/** The `lines` of an order or a basket, each priced after discounts and including its fee. */
 export function shownTickets(
   of: Pick<Order, 'lines' | 'discounts' | 'fees'>,
   lines: readonly TicketLine[] = of.lines,

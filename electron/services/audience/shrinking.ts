@@ -8,7 +8,7 @@ const fulfils = (line: TicketLine, want: PlaceSelection) =>
   line.priceType === want.priceType &&
   (want.pick === 'any' || (want.pick === 'slot' && isSamePlace(line, want)))
 
-/** The tickets that a basket has beyond what is wanted. Undefined if something is wanted that it does not have. */
+/** The tickets in a basket beyond those wanted. Undefined if the basket is missing a wanted ticket. */
 export function surplusOf(lines: readonly TicketLine[], wanted: readonly PlaceSelection[]): TicketLine[] | undefined {
   let rest = [...lines]
   for (const want of wanted) {

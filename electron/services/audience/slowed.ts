@@ -3,10 +3,10 @@ import type { KioskDependencies } from './parts'
 import type { Visit } from './visit'
 
 /**
- * Slows down a device in the network that tries too often. The foyer's screen is never slowed as a whole, because one
- * prankster would lock out everybody behind them.
- * @param how.counts whether every try counts, or only those that are refused in a row
- * @param how.about what is guessed, if that is to be slowed wherever it is tried
+ * Throttles a network device that makes too many attempts. The foyer kiosk is never throttled as a whole, because one
+ * prankster would lock out the whole queue.
+ * @param how.counts whether to count every attempt or only consecutive failures
+ * @param how.about the target being guessed, if it should be throttled across all devices
  * @throws Refusal `SIGN_IN_PAUSED`
  */
 export async function slowed<T>(

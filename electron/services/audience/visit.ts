@@ -5,31 +5,31 @@ import { Refusal } from '#shared/contract/refusals'
 import type { PlaceSelection } from '#shared/selling/contract'
 import { toldState } from '../../data/replica'
 
-/** Where a page of the audience runs. Its host decides that. `address` is that of the guest's device. */
+/** Where a kiosk page runs, as determined by its host. `address` is the address of the customer's device. */
 export type Origin = { at: 'foyer' } | { at: 'network'; address: string }
 
 interface VisitState {
-  /** `wanted` is what the guest has asked for last. */
+  /** `wanted` is the customer's latest request. */
   basket?: { basketId: string; orderId: string; wanted: readonly PlaceSelection[] } | undefined
   customer?: { username: string; token: string; profile: CustomerProfile } | undefined
   paying?: (NonNullable<VisitView['paying']> & { paymentId: string }) | undefined
   isPrinting?: boolean
 }
 
-/** A page whose calls pile up beyond this is no guest's. */
+/** A page with more pending calls than this is not a real customer. */
 const waitingAtMost = 20
 
-/** A customer's own phone stays signed in for so long without a touch: from the morning until the doors open. */
+/** How long a customer's own phone stays signed in while idle. It covers the time from the morning until the doors open. */
 export const phoneIdleMs = 12 * 3_600_000
 
-/** What the core knows of one guest. Its work runs one step at a time. */
+/** The core's state for one customer. Its operations run one at a time. */
 export class Visit {
   readonly told = toldState<VisitState>({})
-  /** Tells the guests apart who come to one screen one after another. */
+  /** Distinguishes successive customers at the same screen. */
   stranger = newId()
-  /** When the guest last did something, on the monotonic clock. */
+  /** The time of the customer's last activity, on the monotonic clock. */
   activeAt = 0
-  /** What has become of the last basket, for a page that asks again. */
+  /** The outcome of the last basket, in case the page retries. */
   last: { call: string; answer: unknown } | undefined
   readonly #queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   readonly #running = new Map<string, Promise<unknown>>()
@@ -48,17 +48,17 @@ export class Visit {
     this.told.set({ ...this.state, ...change })
   }
 
-  /** The address at which the visit began, or in the foyer the guest's turn at the screen. */
+  /** The address that the visit started from or, in the foyer, the id of the customer's turn at the screen. */
   get device(): string {
     return this.origin.at === 'network' ? this.origin.address : this.stranger
   }
 
-  /** Everything that limits count this guest by. */
+  /** All the identifiers under which this customer is counted towards limits. */
   get names(): string[] {
     return this.state.customer ? [this.device, this.state.customer.username] : [this.device]
   }
 
-  /** Runs `work` after the calls before it. The same `call` joins one that has not been answered yet. */
+  /** Runs `work` after earlier calls. A duplicate of a pending `call` shares its result. */
   async inTurn<T>(call: string, work: () => Promise<T>): Promise<T> {
     const same = this.#running.get(call)
     if (same) return same as Promise<T>
@@ -68,12 +68,12 @@ export class Visit {
     return running
   }
 
-  /** Runs `work` after all calls so far, however many wait. */
+  /** Runs `work` after all earlier calls, however many are queued. */
   atLast(work: () => Promise<void>): Promise<void> {
     return this.#queue.execute(work)
   }
 
-  /** Like `inTurn`, and the same `call` gets the same answer later, too. */
+  /** Like `inTurn`, but a repeated `call` gets the same result even after it has finished. */
   once<T>(call: string, work: () => Promise<T>): Promise<T> {
     return this.inTurn(call, async () => {
       if (this.last?.call !== call) this.last = { call, answer: await work() }

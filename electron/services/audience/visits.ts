@@ -2,17 +2,17 @@ import { randomBytes } from 'node:crypto'
 import type { Uses } from '../../terminal/uses'
 import { type Origin, phoneIdleMs, Visit } from './visit'
 
-/** A phone that is away for longer loses its basket. */
+/** A phone that is disconnected for longer than this loses its basket. */
 const breakMs = 5 * 60_000
-/** How many visits wait for their phones: of one device, and of all. Beyond that the oldest ends. */
+/** The maximum number of disconnected visits, per device and in total. Beyond that, the oldest is ended. */
 const awayAtMost = { ofOne: 4, ofAll: 5_000 }
 
-/** A visit with its connections. Each connection is known by the signal that aborts when it ends. */
+/** A visit and its connections. Each connection is identified by the signal that aborts when it closes. */
 interface Attended {
   visit: Visit
   connections: Set<AbortSignal>
   ending: AbortController
-  /** The secret with which a phone comes back. Without one, the visit ends with its connection. */
+  /** The secret that a phone uses to reconnect. Without one, the visit ends with its connection. */
   key?: string
 }
 
@@ -21,7 +21,7 @@ interface Endings {
   leave(visit: Visit): Promise<void>
 }
 
-/** Knows which visit each connection belongs to, and keeps a phone's visit while the phone is away. */
+/** Maps connections to visits, and keeps a phone's visit while the phone is disconnected. */
 export function createVisits(
   { clock, log, signal }: Uses<'clock' | 'log'> & { signal: AbortSignal },
   endings: Endings,
@@ -29,7 +29,7 @@ export function createVisits(
   const all = new Set<Visit>()
   const byConnection = new WeakMap<AbortSignal, Attended>()
   const byKey = new Map<string, Attended>()
-  /** The visits without a connection, the longest away first, each with what stops its timer. */
+  /** The disconnected visits, oldest first, each with a function that cancels its timer. */
   const away = new Map<Attended, () => void>()
   const warn = (err: unknown) =>
     log.warn({ 'event.action': 'visit-not-ended', err }, 'a customer’s basket will remain until it expires')
@@ -94,7 +94,10 @@ export function createVisits(
     all: all as ReadonlySet<Visit>,
     of: (origin: Origin, closed: AbortSignal): Visit => attended(origin, closed).visit,
 
-    /** Gives a phone's connection the visit with this key, if that goes on. @returns the key of the visit that it has then */
+    /**
+     * Attaches a phone's connection to the visit with this key, if it is still active. @returns the key of the
+     * connection's resulting visit
+     */
     rejoin(origin: Origin, closed: AbortSignal, key = ''): string | undefined {
       if (origin.at === 'foyer') return undefined
       const own = attended(origin, closed)

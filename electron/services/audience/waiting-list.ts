@@ -15,12 +15,12 @@ import { requireListed } from './programme'
 import { sellerOf } from './seller'
 import type { Visit } from './visit'
 
-/** A customer's own turns on the counter's waiting lists. Offers go by email, so the address must be confirmed. */
+/** A customer's own entries on the counter's waiting lists. Offers are sent by email, so the address must be confirmed. */
 export function createWaitingList(parts: KioskDependencies, visit: Visit) {
   const { connection, replica, clock, accounts, customers, waiting, settings } = parts
   const me = () => customers.profile(customerOf(visit).username)
 
-  /** Those that wait, or have an open offer. */
+  /** The entries that are waiting or have an open offer. */
   async function openEntries() {
     const { username, unconfirmed } = await me()
     const usernames = unconfirmed ? [] : await customers.usernamesOf(username)
@@ -44,10 +44,10 @@ export function createWaitingList(parts: KioskDependencies, visit: Visit) {
     const limit = audienceRulesOf(replica.state).reservedAtMost
     if (count > limit) throw new Refusal('TOO_MANY_PLACES', { of: 'guest', limit })
     const inventory = replica.state.inventories.get(eventId)
-    // Once the doors are open, offers go only to those whom a cashier has seen in the foyer.
+    // Once the doors are open, offers go only to customers a cashier has seen in the foyer.
     if (!inventory?.event || doorsMs(inventory.event.value) <= clock.now())
       throw new Refusal('WAITING_REFUSED', { reason: 'no-ticket' })
-    // Otherwise the list would reserve free places, past the window's limits.
+    // Otherwise the waiting list would reserve available places, bypassing the kiosk's limits.
     if ((eventRow(inventory)?.left ?? 0) >= count) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
   }
 
@@ -62,7 +62,7 @@ export function createWaitingList(parts: KioskDependencies, visit: Visit) {
           const event = replica.state.inventories.get(eventId)?.event?.value
           const until = offer?.reservedUntil
           if (!event || !until) return shown
-          // After a postponement, the guest accepts again for the new start.
+          // After a postponement, the customer must accept again for the new start time.
           return {
             ...shown,
             until,

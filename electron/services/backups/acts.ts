@@ -29,12 +29,12 @@ import { outdated } from './rotation'
 import { saveBackupAside } from './saver-process'
 import { whileAnswering } from './while-answering'
 
-/** A backup that has just been tried out. */
+/** A backup that has just been verified. */
 export interface ToRestore {
   folder: string
   backup: BackupFile
   checked: CheckedBackup
-  /** Absent where nobody was signed in. */
+  /** Absent if no user was signed in. */
   by: string | undefined
   restoreId?: string | undefined
 }
@@ -42,7 +42,7 @@ export interface ToRestore {
 export interface ActsOptions extends TerminalParts, RecordsLater {
   dataDir: string
   home: Omit<Home, 'nodes'> & { readonly nodes?: Pick<RestartableCluster, 'restart' | 'undone'> | undefined }
-  /** An etcd that can open this backup. */
+  /** Returns an etcd binary that can open this backup. */
   binary(backup: string): Promise<EtcdBinary>
   /** The timeout for each operation on the backup folder. */
   patienceMs?: number
@@ -76,7 +76,7 @@ export function createActs(options: ActsOptions) {
     // Whole seconds, as in the file name.
     const at = Math.floor(clock.now() / 1_000) * 1_000
     const name = nameOf(at, taker)
-    // A computer with a node backs up that one, which spares the network.
+    // A computer that runs a node backs up its own node, to save network traffic.
     const own = home.nodeAgent?.state().ownEndpoint
     const access = { ...connection.access, ...(own && { endpoints: [own] }) }
     const toSave = { folder, mountPoint, name, taker, access, patienceMs }
@@ -87,7 +87,7 @@ export function createActs(options: ActsOptions) {
 
   async function tryOut(path: string, signal: AbortSignal, isNew = false): Promise<CheckedBackup> {
     const { namespace, credentials } = connection.access
-    // Somebody waits for the check of an older backup, to restore it.
+    // When an older backup is checked, a user is waiting to restore it.
     const beside = isNew ? connection.access : undefined
     const toCheck = { path, binary: await binary(path), namespace, credentials, isNew, beside }
     // A hanging disk blocks the reader, and later backups would queue behind this one.
@@ -140,7 +140,7 @@ export function createActs(options: ActsOptions) {
         }
         const success = telling(folder, { ...backup, bytes }, found, oldestAt)
         await auditLog.administer({ compare: [], success, entry }).catch((error: unknown) => {
-          // The backup is a good one, also if the store is full or its nodes pause.
+          // The backup is still valid even if the store is full or the nodes are unavailable.
           const isAway = error instanceof ClusterFailure && error.kind === 'unavailable'
           if (!isAway && !needsMending(error)) throw error
           recordLater(options, entry)
@@ -154,16 +154,17 @@ export function createActs(options: ActsOptions) {
 
     /**
      * Replaces the cluster with a backup. The cluster's old data is kept.
-     * @returns `prepared` for another venue's backup. This terminal must never see that venue, so the caller starts it
-     * again, which replaces the cluster.
+     * @returns `prepared` for another venue's backup. This terminal must never see that venue, so the caller restarts it,
+     * and the cluster is replaced then.
      */
     async restore(way: BackupRunOptions, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
       const { signal, onStep } = way
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
       const isForeign = isAnotherVenue(checked.house, marksIn(replica))
-      // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept. The
-      // other venue does not know this one's folder, and a venue without staff has nothing to go back to.
+      // Back up first, so that a mistaken restore can be undone. If the cluster is down, only its old data is kept. When
+      // switching venues, use the data folder, because the other venue does not know this one's backup folder. A venue
+      // without staff has nothing to back up.
       if (by !== undefined)
         await save(
           isForeign ? { ...way, folder: join(dataDir, 'backups'), mountPoint: undefined } : way,
@@ -176,7 +177,7 @@ export function createActs(options: ActsOptions) {
       const isListed = folder === way.folder && backup.ownerId !== undefined
       if (isListed && !backup.found) await note(folder, name, checked)
       const owed = (aside: string | undefined) => {
-        // The guided page promises that sales come back by themselves.
+        // The guided restore promises that sales are recovered automatically.
         const restored = {
           at: instantOf(clock),
           takenAt,
@@ -185,7 +186,7 @@ export function createActs(options: ActsOptions) {
           recovers: restoreId !== undefined,
         }
         const from = { name, revision: checked.revision }
-        // A backup does not know of itself. A file that no till has named has no reliable time.
+        // A backup contains no record of itself. A file that was not named by a till has no reliable timestamp.
         const ofItself = backup.ownerId === undefined ? [] : telling(folder, backup, checked)
         if (isForeign) return restoredStep(restored, from, ofItself)
         const known = settingOf(replica.state, 'backup')

@@ -35,7 +35,7 @@ async function save({ folder, mountPoint, name, taker, access, patienceMs }: Bac
       await requireRoom(folder, 2 * (last?.bytes ?? 0))
       const cluster: Pick<Connection, 'snapshot'> = {
         async *snapshot() {
-          // Each attempt has opened its file by now, so none can fill a file on the wrong disk.
+          // Each attempt has opened its file by now, so none can write to the wrong disk.
           await requireMounted(mountPoint)
           forCluster()
           for await (const part of connection.snapshot()) {

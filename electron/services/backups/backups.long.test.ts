@@ -37,7 +37,7 @@ beforeEach(async () => {
   keys = connect({ endpoints, namespace, seed: 'test', log })
   await openSmallVenue(keys)
   chief = createRouterClient(north.router, { context: north.openPage() })
-  // The venue stays below level 5, where only the journals of sales bring anything back.
+  // The venue stays below format version 5, so only the sales journals are used for recovery.
   await enrolOlderTill(keys, 'T00')
   await expect.poll(async () => (await chief.system.welcome()).isSwitchedOn).toBe(false)
   await chief.session.setUp({ operationId: newId(), username: 'chief', name: 'Chief', password })
@@ -69,7 +69,7 @@ async function takenMinor(): Promise<unknown> {
   return page?.reports[0]?.rows[0]?.[5]
 }
 
-/** The first state in which `found` finds something. */
+/** The first state for which `found` returns a value. */
 async function stateWith<T>(
   page: TerminalClient,
   found: (state: BackupsState) => T | false | undefined,
@@ -90,7 +90,7 @@ const checksOf = async (page: TerminalClient) => {
   const about = (name: string) => findings.find(finding => finding.about === name)
   return { missing: about('missing'), tills: about('tills') }
 }
-/** A machine may be busy. */
+/** Allow for a busy machine. */
 const soon = { timeout: 40_000 }
 const idle = (state: BackupsState) => (state.task ? undefined : state)
 
@@ -121,7 +121,7 @@ it('backs up, restores while another till is connected, and lists what each till
 
   const lost = [await sell(chief, 3), await pay(clerk, open), await sell(clerk, 6)]
   await chief.orders.void({ operationId: newId(), orderId, reason: 'The wrong day' })
-  // A customer comes to another till to give a ticket back.
+  // A customer returns a ticket at another till.
   const returned = String(lost[2]?.orderId)
   await chief.orders.void({ operationId: newId(), orderId: returned, reason: 'Cannot come' })
   // A till that enrols after the backup and is off during the restore.
@@ -142,7 +142,7 @@ it('backs up, restores while another till is connected, and lists what each till
   expect(await readdir(String(restored.aside))).toContain('node-1')
 
   await stateWith(clerk, ({ lostSales }) => lostSales.length >= 3)
-  // Cashiers see the lost sales, and which till to wait for: the places that it sold look free.
+  // Cashiers see the lost sales and which till to wait for, since the places it sold appear available.
   const told = await missingWith(clerk, ({ sales, tills }) => sales.length === 3 && tills.length === 1)
   expect(told.tills).toEqual([{ terminalId: 'T03', name: 'T03' }])
   expect(await checksOf(clerk)).toMatchObject({
@@ -150,7 +150,7 @@ it('backs up, restores while another till is connected, and lists what each till
     tills: { is: 'mind', names: ['T03'] },
   })
   const faster = await sell(clerk, 7)
-  // An admin gives the till up. It comes back anyway.
+  // An admin writes the till off, but it comes back anyway.
   await chief.backups.giveUpTill({ operationId: newId(), terminalId: 'T03' })
   await missingWith(clerk, ({ tills }) => tills.length === 0)
   expect(await checksOf(clerk)).toMatchObject({ tills: { is: 'mind', names: ['T03'], state: 'given-up' } })
@@ -162,17 +162,17 @@ it('backs up, restores while another till is connected, and lists what each till
   expect(listed.flatMap(({ action, number }) => (action ? [] : [number])).sort()).toEqual(numbers)
   expect(listed.find(({ action }) => action)).toMatchObject({ orderId, action: 'void', terminalId: 'T01' })
 
-  // The reporting copy begins anew by itself.
+  // The reporting copy is rebuilt automatically.
   expect(await takenMinor()).toBe(120_00)
 
-  // All tills go on selling, and no number is given twice. The lost sales keep their places.
+  // All tills keep selling, and no number is issued twice. The lost sales keep their places.
   await expect(sell(clerk, 3)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
   const sold = [faster, await sell(chief, 5), await sell(await signedIn(again), 8)]
   expect(sold.map(({ number }) => number)).toEqual(['T02-000004', 'T01-000003', 'T03-000002'])
   const receipts = sold.map(({ payments }) => payments[0]?.receipt)
   expect(receipts).toEqual(['T02-R000004', 'T01-R000005', 'T03-R000002'])
 
-  // A paid order comes back unchanged, unless somebody else has its places by now.
+  // A paid order is recovered unchanged, unless its places have since been taken.
   const bringBack = async (number: string | undefined) => {
     const sale = listed.find(one => one.number === number)
     if (!sale) throw new Error(`${number} is listed`)
@@ -200,14 +200,14 @@ it('backs up, restores while another till is connected, and lists what each till
     lostSales.some(({ settled }) => settled?.by === 'chief' && !settled.broughtBack),
   )
 
-  // The way back: what was there before the restore was backed up, too.
+  // The restore can be undone, because the previous state was backed up too.
   const before = (await stateWith(chief, idle)).backups.find(({ takenAt }) => takenAt > backup.takenAt)
   await chief.rescue.restore({ folder, name: before?.name ?? '' })
   await stateWith(chief, state => state.restored?.takenAt === before?.takenAt)
   expect(await auditKeyspace(keys)).toMatchObject({ orders: 6, violations: [] })
 }, 120_000)
 
-it('restores when no other till changes the cluster, and none begins to meanwhile', async () => {
+it('restores only when no other till is changing the cluster, and blocks others until it is done', async () => {
   await chief.backups.backUp()
   const { name } = await stateWith(chief, ({ backups: [first], task }) => !task && first)
   const waits = { task: 'add-member', peerUrl: 'http://127.0.0.8:2380' } as const
@@ -219,7 +219,7 @@ it('restores when no other till changes the cluster, and none begins to meanwhil
   await expect(chief.rescue.restore({ folder, name })).rejects.toMatchObject(busy('T02', 'add-member'))
   await clerk.cluster.callOff({})
 
-  // The turn ends a moment after the wait.
+  // The turn is released shortly after the wait ends.
   await expect
     .poll(() => chief.rescue.restore({ folder, name }).then(() => 'begun', String), soon)
     .toBe('begun')
@@ -237,7 +237,7 @@ it('restores when no other till changes the cluster, and none begins to meanwhil
     .toBe('begun')
 }, 120_000)
 
-it('restores a cluster that does not answer any more', async () => {
+it('restores an unreachable cluster', async () => {
   await chief.backups.backUp()
   const { name } = await stateWith(chief, ({ backups: [first], task }) => !task && first)
   const { nodes } = JSON.parse(await readFile(join(dataDir, 'etcd', 'processes.json'), 'utf8'))

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { restoreCommands } from './commands'
 
 it.skipIf(process.platform === 'win32')(
-  'names every member in the command of each, as a shell takes it (Windows has no such shell)',
+  'lists all members in each member’s command, quoted for the shell (Windows has no such shell)',
   () => {
     const members = [
       { name: 'foyer', peerUrls: ['http://[fd00::1]:2380'] },

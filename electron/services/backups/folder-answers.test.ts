@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { requireAnswer, requireReadable } from './folder-answers'
 
 it.skipIf(process.platform === 'win32')(
-  'lets read what can be read, and gives up what keeps its reader waiting (a pipe, which Windows has not)',
+  'passes readable paths, and times out on one that blocks (uses a pipe, which Windows lacks)',
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'answers-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))

@@ -11,12 +11,12 @@ import { writeWhole } from '../../platform/files/write-whole'
 import { mkdir, readFile, rm } from '../../platform/os/file-system'
 
 /**
- * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db`: when, in UTC, by which till, and of which venue. Several tills may
+ * `box-office-2026-11-20T18-00-04-T01@5f0c2a91.db` encodes the time in UTC, the till and the venue. Several tills may
  * share a folder; each removes only its own backups.
  */
 const namePattern = /^box-office-(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\d)-([\w.-]+)@([\w.-]+)\.db$/
 
-/** A till of a venue. */
+/** Identifies a till and its venue. */
 export interface Taker {
   terminalId: string
   ownerId: string
@@ -47,7 +47,7 @@ function readName(name: string): Pick<Backup, 'takenAt' | 'terminalId' | 'ownerI
     : undefined
 }
 
-/** The backups of a folder, the newest first; none where the folder is not there. @throws BackupFailure `denied` */
+/** The backups in a folder, newest first. Empty if the folder does not exist. @throws BackupFailure `denied` */
 export async function listBackups(folder: string): Promise<Backup[]> {
   const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return []
@@ -65,7 +65,7 @@ export async function listBackups(folder: string): Promise<Backup[]> {
 
 export const newestFirst = (a: BackupFile, b: BackupFile) => (a.takenAt < b.takenAt ? 1 : -1)
 
-/** A file of any name; undefined if there is none. */
+/** Looks up a backup file with any name. Undefined if it does not exist. */
 export async function backupFileIn(folder: string, name: string): Promise<BackupFile | undefined> {
   const file = await stat(join(folder, name)).catch(() => undefined)
   if (!file?.isFile()) return undefined

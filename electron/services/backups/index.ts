@@ -32,7 +32,8 @@ export const backupsCapability = capability({
       health,
       startAgain,
       venue: terminal.welcome,
-      // The backups of a computer's own nodes lie together, so that the way back from another venue is in the list.
+      // Backups of a computer's own nodes share one folder, so that the previous venue's backup is still listed after
+      // switching venues.
       defaultFolder: join(home.nodes ? dataDir : terminal.ownDir, 'backups'),
       binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),
     })

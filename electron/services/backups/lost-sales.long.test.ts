@@ -19,7 +19,7 @@ import { recoverLost } from './recover-lost'
 const venue = venueForEachTest()
 const { eventId, floor } = smallVenue
 
-it('keeps the 2,000 places of a group that was lost, and brings it back with them', async () => {
+it('holds the 2,000 places of a lost group sale, and recovers the sale with them', async () => {
   await openSmallVenue(venue.keys, 2_100)
   const own = { terminalId: 'T01', name: 'T01', enrolledAt: new Date().toISOString(), folder: '' }
   await venue.keys.txn({
@@ -42,14 +42,14 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
   const lostSales = createLostSales({ ...till, terminalId: till.id, clock })
   const step = { operationId: newId(), terminalId: till.id, lostId: sale.orderId }
   await lostSales.bringBack({ username: 'chief' }, step)
-  // A retry after a lost answer counts as the same step.
+  // A retry after a lost response counts as the same step.
   await lostSales.bringBack({ username: 'chief' }, step)
   await expect.poll(taken).toMatchObject({ blocked: 0, sold: 2_000 })
   await keeping.close()
 }, 60_000)
 
 it.each([true, false])(
-  'recovers lost sales by itself only where whoever restored wanted that: %s',
+  'recovers lost sales automatically only if the restore requested it: %s',
   async recovers => {
     await openSmallVenue(venue.keys, 10)
     const own = { terminalId: 'T01', name: 'T01', enrolledAt: new Date().toISOString(), folder: '' }

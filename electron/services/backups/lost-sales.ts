@@ -16,10 +16,10 @@ import { lostCards, originOf } from './lost/origin'
 import { keptForAll, type LostSalePlan, planned } from './lost/plan'
 import { type LostOrderChanges, type LostRecord, lostMoney, lostSteps, readLoss } from './lost/records'
 
-/** What people decide about sales that the cluster has forgotten. */
+/** Manual decisions about sales that the cluster has lost. */
 export type LostSales = Service<'backups', 'settleLost' | 'settleConflict' | 'bringBack'>
 
-/** How often a recovery is planned anew because one of its keys has changed meanwhile. */
+/** How many times a recovery is replanned after a concurrent change to one of its keys. */
 const planTries = 4
 
 type LostSalesOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'>
@@ -30,7 +30,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
     async settleLost({ username: by }, step) {
       const { lost, loss } = await found(options, step)
       const { number } = lost
-      // The admin must not give money back for a sale that has just come back.
+      // The admin must not refund a sale that has just been recovered.
       if (lost.settled?.broughtBack) throw new Refusal('EDITED_MEANWHILE', { what: number })
       if (!loss) return
       const { records, last } = loss
@@ -48,7 +48,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
     async settleConflict({ username: by }, { operationId, changeId }) {
       const { conflict } = keyspace
       const kv = await connection.get(conflict.key(changeId))
-      // Another till's journal may just have brought the change back.
+      // The change may just have been recovered from another till's journal.
       if (!kv || conflict.read(kv).settled) return
       const listed = conflict.edit(kv)
       await auditLog.administer({
@@ -59,7 +59,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       })
     },
 
-    /** Makes the order what the journals remember, with the same numbers, so that its tickets stay valid. */
+    /** Restores the order as recorded in the journals, with the same numbers, so that its tickets stay valid. */
     async bringBack({ username: by }, step) {
       for (let tries = 0; ; tries++) {
         const { lost, loss } = await found(options, step)
@@ -91,7 +91,7 @@ async function carryOut(
     ? []
     : [...payments, ...refunds].flatMap(({ shift, receipt }) => (shift && receipt) ?? [])
   const settled = { at, by, broughtBack: true, ...(unbooked.length > 0 && { isUnbooked: true }) }
-  // The audit of an older till would ask for the records of the lost steps, and would name another seller.
+  // An older till's audit would expect records for the lost steps, and would report a different seller.
   const isRaised = reaches(replica.state, formatVersions.changes)
   const cards = isRaised ? lostCards(replica.state, plan) : []
   const decisions = plan.records.map((record, n) =>
@@ -126,7 +126,7 @@ async function carryOut(
 const decided = ({ kv, lost: { keepsPlaces: _until, ...lost } }: LostRecord, settled: LostSale['settled']) =>
   put(kv.key, keyspace.lost.encode({ ...lost, settled }))
 
-/** A record, and while it is undecided, all that is missing of its order. */
+/** Reads a lost-sale record and, if it is still unresolved, everything missing from its order. */
 async function found(options: LostSalesOptions, step: Input<'backups', 'settleLost'>) {
   const kv = await options.connection.get(keyspace.lost.key(step.terminalId, step.lostId))
   if (!kv) throw new Refusal('NOT_FOUND', { what: 'lost sale', id: step.lostId })

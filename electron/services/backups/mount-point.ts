@@ -1,6 +1,6 @@
 /**
- * The folder at which a drive was mounted often stays when the drive is pulled out. Whatever is written there then lands
- * on the computer's own disk, and looks like a backup.
+ * A mount point often remains after its drive is unplugged. Anything written there ends up on the computer's own disk,
+ * but looks like a backup.
  */
 
 import { realpath, stat } from 'node:fs/promises'
@@ -13,15 +13,15 @@ async function isMountPoint(path: string): Promise<boolean> {
   return dirname(path) === path || dev !== (await stat(dirname(path))).dev
 }
 
-/** Where the drive that holds this folder begins. @throws the file system's error */
+/** The mount point of the drive that holds this folder. @throws a file system error */
 export async function mountPointOf(folder: string): Promise<string> {
-  // Some of Windows' network and virtual drives cannot resolve links.
+  // Some Windows network and virtual drives cannot resolve links.
   let path = await realpath(folder).catch(() => folder)
   while (!(await isMountPoint(path))) path = dirname(path)
   return path
 }
 
-/** Whether a mount point is that of the system's disk or of the till's data. */
+/** Whether a mount point is on the system disk or the disk with the till's data. */
 export const isOwnDisk = async (mountPoint: string, dataDir: string): Promise<boolean> =>
   mountPoint === '/' || (await stat(mountPoint)).dev === (await stat(dataDir)).dev
 

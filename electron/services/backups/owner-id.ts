@@ -14,7 +14,7 @@ export function knownOwnerId({ state }: Replica): string | undefined {
 
 /** The venue's id, generated on first use. @throws ClusterFailure */
 export async function ownerIdOf(connection: Connection, replica: Replica): Promise<string> {
-  // A cluster that cannot write any more is backed up all the same.
+  // A cluster that no longer accepts writes must still be backed up.
   const known = knownOwnerId(replica)
   if (known !== undefined) return known
   for (;;) {

@@ -7,7 +7,7 @@ import { ClusterFailure } from '../../cluster/etcd/model'
 /** What an admin sees when a backup or restore fails. */
 export function problemOf(error: unknown): { reason: BackupProblem; detail: Message } {
   if (error instanceof BackupFailure) return { reason: error.reason, detail: messageIn(error) }
-  // Only root may copy a cluster that has users.
+  // Only root can back up a cluster that has users.
   if (error instanceof ClusterFailure && error.reason === 'permission-denied')
     return { reason: 'not-root', detail: '' }
   if (error instanceof ClusterFailure && error.reason === 'no-space')

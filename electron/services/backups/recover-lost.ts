@@ -18,12 +18,13 @@ interface RecoverOptions extends Uses<'connection' | 'replica' | 'terminalId' | 
   onReview?(review: Review): void
 }
 
-/** A look reads a few keys for each order, so a long list is looked at less often. */
+/** Each run reads a few keys per order, so a long list is checked less often. */
 const pauseForEachMs = 200
 
 /**
- * Finds out what keeps each lost sale and step from coming back, again whenever that may have changed. After a rescue or
- * a replay of the journals it recovers those that can. Every till does so for all tills, and the first one wins.
+ * Determines what blocks the recovery of each lost sale and step, and rechecks whenever that may have changed. After a
+ * rescue or a journal replay, it recovers those that are not blocked. Every till does this for all tills, and the first
+ * one wins.
  */
 export function recoverLost(options: RecoverOptions): BackgroundJob {
   const { connection, replica, bringBack, onReview, log } = options
@@ -32,7 +33,7 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
   const isWanted = () =>
     settingOf(replica.state, 'restored')?.recovers || restoreEpochIn(replica.state)?.outcome
 
-  /** @returns undefined if nothing is left to decide about the order */
+  /** @returns undefined if the order has nothing left to resolve */
   async function lookAt(orderId: string): Promise<LostOrder | undefined> {
     const loss = await readLoss(options, orderId)
     if (!loss) return undefined

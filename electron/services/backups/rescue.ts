@@ -23,28 +23,28 @@ import { decryptInto } from './stick/encrypted-file'
 
 /** The steps of a guided restore. All throw the refusal `RESCUE_FAILED`. */
 export interface Restorer {
-  /** The backups at a path, the newest first; by default, in the till's backup folder. */
+  /** The backups at a path, newest first. Defaults to the till's backup folder. */
   backups(path: string | undefined): Promise<BackupFolderListing>
   decrypt(chosen: ChosenBackup, key: string): Promise<{ folder: string; name: string }>
   preview(chosen: ChosenBackup): Promise<RestorePreview>
-  /** Makes all nodes anew from a backup. @throws Refusal `CLUSTER_BUSY`, `NOT_FOUND` */
+  /** Recreates all nodes from a backup. @throws Refusal `CLUSTER_BUSY`, `NOT_FOUND` */
   restore(chosen: ChosenBackup, restoreId: string | undefined): Promise<void>
 }
 
-/** Recovery for a till whose own nodes do not start. Nobody can sign in then, and no other page works. */
+/** Recovery for a till whose own nodes fail to start. In that state, sign-in is impossible and no other page works. */
 export interface Rescue extends Restorer {
-  /** The state of each node's data, the most complete first. @throws Refusal `RESCUE_FAILED` */
+  /** The state of each node's data, most complete first. @throws Refusal `RESCUE_FAILED` */
   nodes(): Promise<NodeCopy[]>
-  /** Rebuilds all nodes from the whole node with the most data. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
+  /** Rebuilds all nodes from the intact node with the most data. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   rebuild(): Promise<void>
-  /** Begins an empty venue; the old one is put aside. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
+  /** Starts an empty venue and sets the old one aside. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   beginAnew(): Promise<void>
   /** Checks that no rescue is running. @throws Refusal `CLUSTER_BUSY` */
   leave(): void
   close(): void
 }
 
-/** A sale that this till has made, as its journal tells it. */
+/** A sale made by this till, as recorded in its journal. */
 export interface SaleMade {
   orderId: string
   at: string
@@ -54,18 +54,18 @@ type RescueSource = Pick<Backup, 'name' | 'takenAt'> & { path: string; revision:
 
 export interface RescueOptions {
   dataDir: string
-  /** The subfolder that the till's access names. */
+  /** The subfolder specified in the till's connection settings. */
   folder?: string | undefined
-  /** Where the venue's computers are the cluster, the node agent restores at once. */
+  /** If the venue's computers form the cluster, the node agent restores immediately. */
   nodeAgent?(): NodeAgent | undefined
   /** Called when the next start would run the restored venue on this computer's own nodes. */
   onPrepared?(): Promise<unknown>
   defaultFolder: string
   namespace: string
-  /** The last sales of this till, the newest at the end. */
+  /** This till's most recent sales, oldest first. */
   lastSales(): Promise<SaleMade[]>
   putVenueAside(): Promise<unknown>
-  /** An etcd that can open this backup or data folder. */
+  /** Returns an etcd binary that can open this backup or data folder. */
   binary(data: string): Promise<EtcdBinary>
   clock: Clock
   log: Log

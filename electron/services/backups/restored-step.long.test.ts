@@ -50,7 +50,7 @@ async function valuesUnder(prefix: string): Promise<unknown[]> {
   return values
 }
 
-it('tells the cluster that it was restored at the next start, where the application was killed before it could', async () => {
+it('records a restore at the next start if the application was killed before it could do so', async () => {
   await keptIn(dataDir).terminalId.write('T01')
   const till = await startTerminal({ connection: () => keys }, { namespace, dataDir })
   const home = { runBy: 'this-till' as const, nodes: { restart: () => cluster.restart() } }

@@ -10,13 +10,16 @@ import type { AuditLog } from '../../terminal/audit-log'
 
 const setting = keyspace.config.restored
 
-/** Which till this computer is shows only in the restored venue. Without `by`, that till stands for the person. */
+/**
+ * This computer's till id is known only once the venue is restored. If `by` is missing, the till is recorded in place of
+ * the user.
+ */
 const owedRecord = restoredCluster.partial({ terminalId: true, by: true })
 
-/** The step that records a restore. It waits in the data folder until it is written to the cluster. */
+/** The step that records a restore. It is kept in the data folder until it is written to the cluster. */
 const owedStep = z.object({
   operationId: id,
-  /** Up to 0.10.0 it was among the writes. */
+  /** Up to 0.10.0, this was part of the writes. */
   restored: owedRecord.optional(),
   success: z.array(z.object({ op: z.literal('put'), key: z.string(), value: z.string() })),
   entry: z.object({
@@ -51,8 +54,8 @@ export function restoredStep(
 }
 
 /**
- * Keeps a till's current record over the backup's. So a new till never gets the number of a till that is off, and a
- * revoked key stays revoked.
+ * Keeps a till's current record instead of the backup's, so that a new till never gets the number of a till that is off,
+ * and a revoked key stays revoked.
  */
 export const asTheyAre = (till: StoredTerminal): Op =>
   put(keyspace.terminal.key(till.terminalId), keyspace.terminal.encode(till))

@@ -7,7 +7,7 @@ const dayOf = (at: number) => time(at).day
 const hour = 3_600_000
 const now = Date.parse('2026-11-20T12:00:00Z')
 
-it('keeps the last 24, one a day for 14 days and one a week for 8, however long it runs', () => {
+it('keeps the last 24 backups, one a day for 14 days and one a week for 8 weeks, however long it runs', () => {
   let backups: { at: number; isGood: boolean }[] = []
   for (let n = 0; n < 24 * 7 * 12; n++) {
     backups.push({ at: now + n * hour, isGood: true })
@@ -22,7 +22,7 @@ it('keeps the last 24, one a day for 14 days and one a week for 8, however long 
   expect(backups.length).toBeLessThanOrEqual(24 + 14 + 8)
 })
 
-it('keeps the last one of a day: it has all of the evening', () => {
+it('keeps each day’s last backup, which covers the whole evening', () => {
   const day = Array.from({ length: 30 }, (_, n) => ({ at: now + n * hour, isGood: true }))
   const [gone] = outdated(day, dayOf)
   expect(gone).toBeDefined()
@@ -30,7 +30,7 @@ it('keeps the last one of a day: it has all of the evening', () => {
   expect(outdated(day, dayOf)).not.toContain(evening)
 })
 
-it('keeps the last good one of a day and of a week rather than a later one that nobody tried out', () => {
+it('prefers the last verified backup of a day or week to a later unverified one', () => {
   const days = Array.from({ length: 60 }, (_, day) => now - day * 24 * hour)
   const good = days.map(at => ({ at, isGood: true }))
   const untried = days.map(at => ({ at: at + hour, isGood: false }))
@@ -41,7 +41,7 @@ it('keeps the last good one of a day and of a week rather than a later one that 
   expect(untried.filter(one => !gone.includes(one))).toEqual(untried.slice(0, 12))
 })
 
-it('keeps the last good one, however many were taken since of what is broken', () => {
+it('keeps the last good backup, however many bad ones follow it', () => {
   const good = { at: now - 100 * 24 * hour, isGood: true }
   const broken = Array.from({ length: 100 }, (_, n) => ({ at: now - n * 24 * hour, isGood: false }))
   const gone = outdated([good, ...broken], dayOf)
@@ -49,7 +49,7 @@ it('keeps the last good one, however many were taken since of what is broken', (
   expect(gone.length).toBeGreaterThan(60)
 })
 
-it('is due each hour, and when the business day is over, but not while the till is being opened', () => {
+it('is due every hour and at the end of the business day, but not while the till is starting up', () => {
   expect(dueAt(now, undefined, dayOf)).toBe(now + 15 * 60_000)
   expect(dueAt(now, now + 2 * hour, dayOf)).toBe(now + 3 * hour)
   expect(dueAt(now, now - 5 * hour, dayOf)).toBe(now + 15 * 60_000)
@@ -58,7 +58,7 @@ it('is due each hour, and when the business day is over, but not while the till 
   expect(new Date(due).toISOString()).toMatch(/^2026-11-21T04:0[56]/)
 })
 
-it('is due two minutes after a take-over, once', () => {
+it('is due once, two minutes after a failover', () => {
   expect(dueAfterTakeOver(now - hour, now - 1, now)).toBe(now + 120_000)
   expect(dueAfterTakeOver(now + hour, undefined, now)).toBe(now + hour + 120_000)
   expect(dueAfterTakeOver(now - hour, now + 120_000, now)).toBe(Number.POSITIVE_INFINITY)

@@ -1,18 +1,18 @@
 /**
- * How many recent, daily and weekly backups to keep. A day or week keeps its last good backup, or else its last. The
- * newest good backup is always kept, however many bad ones follow it.
+ * How many recent, daily and weekly backups to keep. For each day or week, the last good backup is kept, or the last
+ * backup if none is good. The newest good backup is always kept, however many bad ones follow it.
  */
 const kept = { last: 24, days: 14, weeks: 8 }
 
 const hourMs = 60 * 60_000
-/** How far back the kept backups of a venue reach that takes them every week. */
+/** How far back the retained backups go if a venue takes at least one every week. */
 export const keptForMs = kept.weeks * 7 * 24 * hourMs
-/** No backup this soon after the start: the cashier wants to sell. */
+/** No backup is taken this soon after start-up, so that the cashier can start selling. */
 const openedMs = 15 * 60_000
-/** The wait after a business day ends, while its last sales finish. */
+/** The delay after a business day ends, to let its last sales finish. */
 const settledMs = 5 * 60_000
 
-/** Counts business days, such as `businessDays` does. */
+/** Maps a time to its business day number, as `businessDays` does. */
 type BackupDayResolver = (at: number) => number
 
 /**
@@ -32,15 +32,15 @@ export function outdated<T extends { at: number; isGood: boolean }>(taken: reado
     for (const one of [...periods.values()].slice(0, most)) stays.add(one)
   }
   oneOfEach(kept.days, dayOf)
-  // 1970-01-01 was a Thursday: these weeks begin on Mondays.
+  // 1970-01-01 was a Thursday; the offset makes weeks start on Monday.
   oneOfEach(kept.weeks, at => Math.floor((dayOf(at) + 3) / 7))
   return newestFirst.filter(one => !stays.has(one))
 }
 
 /**
- * When the next backup is due: an hour after the last one, or when a business day is over before that, but not while
- * the till is being opened.
- * @param lastAt when the last one was begun
+ * When the next backup is due: an hour after the last one or at the end of the business day, whichever comes first, but
+ * never just after start-up.
+ * @param lastAt when the last backup started
  */
 export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: BackupDayResolver): number {
   const soonest = startedAt + openedMs
@@ -49,10 +49,13 @@ export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: Back
   return Math.max(soonest, dayOf(next) === dayOf(lastAt) ? next : dayEnd(lastAt, next, dayOf) + settledMs)
 }
 
-/** The tills have brought back their last sales by then. */
+/** Long enough for the tills to replay their last sales. */
 const recoveredMs = 2 * 60_000
 
-/** After a take-over, one computer has the only data, and the last backups may be lost with the other. */
+/**
+ * After a failover, one computer holds the only copy of the data, and the latest backups may have been lost with the
+ * failed computer.
+ */
 export const dueAfterTakeOver = (
   startedAt: number,
   lastAt: number | undefined,
@@ -60,7 +63,7 @@ export const dueAfterTakeOver = (
 ): number =>
   (lastAt ?? 0) < takenOverAt ? Math.max(startedAt, takenOverAt) + recoveredMs : Number.POSITIVE_INFINITY
 
-/** The first minute after `from` that belongs to the next day, at most `until`. */
+/** The first minute after `from` that belongs to the next day, capped at `until`. */
 function dayEnd(from: number, until: number, dayOf: BackupDayResolver): number {
   let [before, after] = [from, until]
   while (after - before > 60_000) {

@@ -23,8 +23,8 @@ export type FromSaver =
   | { problem: { reason: BackupProblem; detail: Message } }
 
 /**
- * Writes everything the cluster has to a file, in a process of its own.
- * @returns its size in bytes
+ * Writes a snapshot of the whole cluster to a file, in a separate process.
+ * @returns the file size in bytes
  * @throws BackupFailure
  */
 export const saveBackupAside = (

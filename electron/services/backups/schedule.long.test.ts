@@ -95,20 +95,20 @@ async function until(found: (state: BackupsState) => unknown): Promise<BackupsSt
     await backups.changed(state, undefined)
   }
 }
-/** Time passes, and the till looks whether a backup is due. */
+/** Advances the clock and lets the till check whether a backup is due. */
 function pass(minutes: number): void {
   now += minutes * minute
   look()
 }
 
-it('removes at its start the copy of the venue that a killed check has left', async () => {
+it('removes the temporary copy left by a killed verification at start-up', async () => {
   const deadPid = execFileSync(process.execPath, ['-p', 'process.pid'], { encoding: 'utf8' }).trim()
   const left = mkdtempSync(join(tmpdir(), `ticketcd-backup-${deadPid}-`))
   await start()
   await expect.poll(() => existsSync(left)).toBe(false)
 })
 
-it('backs up a full store, and records that once there is room', async () => {
+it('backs up a full store, and records the backup once there is space', async () => {
   await start()
   await backups.backUp('ines')
   await fillUp(venue.cluster)
@@ -131,7 +131,7 @@ it('backs up a full store, and records that once there is room', async () => {
   })
 })
 
-it('takes one each hour once a folder is named, and says what is wrong until it can', async () => {
+it('takes hourly backups once a folder is set, and reports the problem until it can', async () => {
   await start()
   expect(backups.state()).toMatchObject({ nextAt: undefined, runBy: 'others' })
   const disk = join(home, 'disk')
@@ -141,7 +141,7 @@ it('takes one each hour once a folder is named, and says what is wrong until it 
   const failed = await until(({ problem, task }) => problem && !task)
   expect(failed).toMatchObject({ problem: { reason: 'missing' }, nextAt: '2026-11-20T18:25:00.000Z' })
 
-  // The disk is connected.
+  // Connect the disk.
   mkdirSync(disk)
   pass(10)
   const first = await until(({ backups: [one], task }) => one?.found && !task)
@@ -156,7 +156,7 @@ it('takes one each hour once a folder is named, and says what is wrong until it 
   await until(({ task }) => task?.kind === 'backup')
 }, 60_000)
 
-it('does not wait an hour after a backup whose check a power cut has ended', async () => {
+it('does not wait an hour after a power cut interrupts a backup’s verification', async () => {
   const till = await venue.start()
   const folder = join(home, 'disk')
   await start(undefined, till)
@@ -172,7 +172,7 @@ it('does not wait an hour after a backup whose check a power cut has ended', asy
   expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')
 }, 60_000)
 
-it('tells a cluster that was restored by hand of the last good backup, which it has forgotten', async () => {
+it('announces the last good backup again to a manually restored cluster that has no record of it', async () => {
   const till = await venue.start()
   await start(undefined, till)
   await backups.backUp('chief')
@@ -189,7 +189,7 @@ it('tells a cluster that was restored by hand of the last good backup, which it 
   })
 }, 60_000)
 
-it('says at its start that a restore came to nothing, and goes on saying so while backups are taken', async () => {
+it('reports a failed restore at start-up, and keeps reporting it after later backups', async () => {
   const undone = 'The application was closed before the operation finished.'
   await start({
     undone,
@@ -201,7 +201,7 @@ it('says at its start that a restore came to nothing, and goes on saying so whil
   expect(await until(({ task }) => task?.kind === 'backup')).toMatchObject(told)
 })
 
-it('tries out what it took of a cluster that has users', async () => {
+it('verifies a backup of a cluster that has users', async () => {
   await using node = await startSecuredNode()
   await using _users = await demandSignIn(node, {})
   const namespace = 'house/'
@@ -216,7 +216,7 @@ it('tries out what it took of a cluster that has users', async () => {
   await expect(bySomebodyElse).rejects.toMatchObject({ reason: 'not-root' })
 }, 60_000)
 
-it('leaves alone what another venue keeps in the same folder, also by a till of the same name', async () => {
+it('leaves another venue’s backups in the same folder untouched, even from a till with the same name', async () => {
   await start()
   const folder = join(home, 'shared')
   await backups.keepIn(folder)
@@ -228,7 +228,7 @@ it('leaves alone what another venue keeps in the same folder, also by a till of 
   }
   keep('@theirs')
   writeFileSync(join(folder, 'box-office-2026-11-20T17-59-00-T01@theirs.db.part'), '')
-  // Nor is it taken for a backup of this venue.
+  // This file must not be mistaken for one of this venue's backups either.
   writeFileSync(join(folder, 'box-office-2026-11-20T17-59-00-T01@theirs.db'), '')
   await backups.keepIn(folder)
   expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')
@@ -247,7 +247,7 @@ it('leaves alone what another venue keeps in the same folder, also by a till of 
 }, 60_000)
 
 it.skipIf(!mayMount)(
-  'gives a backup up whose disk hangs while it is written, and takes the next one elsewhere (only root may make such a disk)',
+  'abandons a backup if the disk hangs during the write, and takes the next one elsewhere (needs root to create the disk)',
   async () => {
     await using disk = makeDisk()
     const till = await venue.start()
@@ -268,7 +268,7 @@ it.skipIf(!mayMount)(
   60_000,
 )
 
-it('gives up trying a backup out that cannot be read in time, and keeps it', async () => {
+it('abandons verification if a backup cannot be read in time, and keeps the backup', async () => {
   await start(undefined, undefined, { checkWithinMs: 1 })
   await backups.backUp('chief')
   expect(backups.state()).toMatchObject({ task: undefined, problem: { reason: 'silent' } })
@@ -294,12 +294,12 @@ function hangingDisk(): string {
 const canMount = mayMount && existsSync('/dev/fuse')
 
 it.skipIf(!canMount)(
-  'says that the folder does not answer, and sells meanwhile (only where a disk can be mounted)',
+  'reports an unresponsive folder and keeps selling (only where a disk can be mounted)',
   async () => {
     const disk = hangingDisk()
     const till = await venue.start()
     await start(undefined, till)
-    // More often than there are threads for files.
+    // More calls than there are file I/O threads.
     const asked = Array.from({ length: 6 }, () => backups.keepIn(disk))
     const { orderId } = newSale()
     const sale = { orderId, wanted: seats(1), expectedMinor: 40_00, payments: cash(40_00) }
@@ -312,7 +312,7 @@ it.skipIf(!canMount)(
   60_000,
 )
 
-describe.runIf(mayMount)('a drive that is pulled out (only root can mount one)', () => {
+describe.runIf(mayMount)('an unplugged drive (needs root to mount one)', () => {
   const admin = { username: 'ines', name: 'Ines', role: 'admin' } as const
   const patient = { patienceMs: 60_000 }
   const backupsOn = (path: string) => readdirSync(path).filter(name => /\.db(\.age)?$/.test(name))
@@ -352,7 +352,7 @@ describe.runIf(mayMount)('a drive that is pulled out (only root can mount one)',
     expect(await restorer.backups(home)).toEqual({ folder: home, backups: [] })
   })
 
-  it.for(['.', 'not made yet'])('is not taken home if it holds the backup folder: %s', async name => {
+  it.for(['.', 'not made yet'])('is refused as an off-site drive if it holds the backup folder: %s', async name => {
     using drive = makeUsbDrive()
     drive.plugIn()
     await start(undefined, undefined, patient)
@@ -366,7 +366,7 @@ describe.runIf(mayMount)('a drive that is pulled out (only root can mount one)',
     expect(backups.state().stick).toBeUndefined()
   })
 
-  it('is told from the computer’s own disk, and is not taken home with earlier unencrypted backups', async () => {
+  it('is distinguished from the internal disk, and refused as an off-site drive if it holds earlier unencrypted backups', async () => {
     using drive = makeUsbDrive()
     await start(undefined, undefined, patient)
     await backups.keepIn(drive.path)

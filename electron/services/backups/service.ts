@@ -43,7 +43,7 @@ export interface Backups extends ObservableState<BackupsState>, LostSales, Servi
   readonly missing: ObservableState<MissingSales>
   /** Takes the backups that are due. */
   readonly schedule: BackgroundJob
-  /** Recovers lost sales and steps, and finds out why the others cannot come back. */
+  /** Recovers lost sales and steps, and determines why the rest cannot be recovered. */
   readonly recovering: BackgroundJob
   /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
@@ -63,12 +63,12 @@ const againMs = 10 * 60_000
 
 export function createBackups(
   options: ActsOptions & {
-    /** The backup folder, unless an admin names another. */
+    /** The backup folder, unless an admin chooses another. */
     defaultFolder: string
     backupDrive: PersistedValue<{ folder: string; mountPoint: string } | undefined>
-    /** A computer that strangers can carry away keeps no backups unasked. */
+    /** A computer in a public area could be stolen, so it keeps no backups by default. */
     isInFoyer: boolean
-    /** Ends this terminal, and starts it again with its nodes. */
+    /** Restarts this terminal and its nodes. */
     startAgain(): void
     health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
     venue(): { timeZone: string; businessDayStartsAt?: string | undefined }
@@ -87,7 +87,7 @@ export function createBackups(
   if (home.nodes?.undone !== undefined)
     problem = { reason: 'undone', detail: home.nodes.undone, at: instantOf(clock) }
   let review: BackupsState['review']
-  /** How the last restore stands until its backup is in place. */
+  /** The progress of the last restore, until its backup is in place. */
   let restoring: RestoreProgress | undefined = problem && { is: 'failed', ...problem }
   let listedAt = startedAt
 
@@ -105,7 +105,8 @@ export function createBackups(
     // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
-    // One whose check was cut off is taken again. One whose check failed counts, or such backups would push out the good ones.
+    // Retake a backup whose verification was interrupted, but not one that failed verification: repeated bad backups
+    // would rotate out the good ones.
     const last = lastOwn && (lastOwn.found || problem || task) ? Date.parse(lastOwn.takenAt) : undefined
     const restored = settingOf(replica.state, 'restored')
     let due = dueAt(startedAt, last, dayOf)
@@ -114,7 +115,7 @@ export function createBackups(
     return Math.max(due, problem ? Date.parse(problem.at) + againMs : 0)
   }
 
-  /** The folder's last good backup, if the other tills do not know of it: a full store takes no announcement. */
+  /** The folder's last good backup, if it has not been announced to the other tills. A full store rejects the announcement. */
   const unannounced = () => {
     const own = lastVerifiedIn(
       folder(),
@@ -155,7 +156,7 @@ export function createBackups(
     const known = await options.backupDrive.read()
     return known?.folder === wanted ? known?.mountPoint : undefined
   }
-  /** Only a folder that an admin named is checked: without the data folder nothing works anyway. */
+  /** Only check a folder chosen by an admin. If the data folder is unavailable, nothing works anyway. */
   const answering = async () => {
     if (wanted === undefined) return
     const named = wanted
@@ -164,7 +165,7 @@ export function createBackups(
     const found = await mountPointOf(named).catch(() => undefined)
     try {
       await requireMounted(known)
-      // A folder that has had a backup is not made anew: its disk may be unplugged.
+      // Do not recreate a folder that has held a backup, because its disk may just be unplugged.
       const last = settingOf(replica.state, 'backup')
       if (!found && last?.terminalId === terminalId && last.folder === named)
         throw new BackupFailure('missing', `${named}.`)
@@ -203,7 +204,7 @@ export function createBackups(
   })
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
-    // A command may have told the node agent to take over.
+    // A command may have told the node agent to fail over.
     if (touched.anew && home.nodeAgent) finishRestore()
   })
   const stopWatching = health.onChange(() => {
@@ -223,7 +224,7 @@ export function createBackups(
       // Later backups must not clear the notice that a restore was undone: the admin has to see it.
       if (kind === 'restore' || problem?.reason !== 'undone') problem = undefined
       try {
-        // A restore may come from another disk, because the folder's has failed.
+        // Skip this check for a restore, which may use another disk because the backup disk has failed.
         if (kind === 'backup') await answering()
         await work({ by, folder: folder(), mountPoint: await mountPoint(), signal: closing.signal, onStep })
       } catch (error) {
@@ -234,11 +235,11 @@ export function createBackups(
       }
       task = undefined
       if (problem?.reason === 'silent') tell()
-      // A drive that has gone explains a failed backup better than the error that it caused.
+      // If the drive is missing, report that rather than the backup error it caused.
       else await look().catch(kind === 'backup' && problem ? fail : tell)
     })
   const backUp = (by: string) => inTurn('backup', by, async way => void (await acts.backUp(way, dayOf)))
-  /** @returns its path */
+  /** @returns the path of the new backup */
   async function freshBackup(by: string): Promise<string> {
     let path: string | undefined
     await inTurn('backup', by, async way => {
@@ -271,7 +272,8 @@ export function createBackups(
     })
   if (home.nodes || home.nodeAgent) finishRestore()
   look().catch(fail)
-  // A check that a power cut ended has left a copy of the venue. The next check tries again.
+  // Remove any copy of the venue left by a verification that a power cut interrupted. If this fails, the next
+  // verification retries.
   removeLeftCopies().catch(() => {})
 
   const find = (name: string): Backup => {
@@ -316,7 +318,7 @@ export function createBackups(
         return writeToStick(options, request, () => freshBackup(by))
       }),
     async keepIn(next) {
-      // Whoever chooses a folder means the drive that it is on now.
+      // Forget the previous drive: the choice refers to whichever drive the folder is on now.
       await options.backupDrive.write(undefined)
       wanted = next
       isOnOwnDisk = undefined

@@ -9,8 +9,8 @@ interface WaitReporter {
 }
 
 /**
- * Runs work on a folder, and gives up if the folder or the cluster takes too long. Neither a hanging disk nor a frozen
- * node reports an error.
+ * Runs work on a folder, and times out if the folder or the cluster takes too long. Neither a hung disk nor a frozen node
+ * reports an error.
  * @param patienceMs the timeout for each operation
  * @throws BackupFailure `silent`; ClusterFailure `unavailable`; and whatever `work` throws
  */

@@ -20,8 +20,8 @@ const { venue, stored, rowOf, held, sold, reserved, otherDate, cancelled } = nig
 })
 const { openGift, giftBalance } = storedIn(venue)
 
-describe('another date', () => {
-  it('has the same seats, name and price, even if it is dearer, and the books agree', async () => {
+describe('rebooking for another date', () => {
+  it('keeps the seats, name and price even if the new date costs more, and the accounts balance', async () => {
     await otherDate({}, 45_00)
     const order = await till.selling.collect(till.seller, {
       ...on(await reserved([0, 1])),
@@ -45,7 +45,7 @@ describe('another date', () => {
   })
 
   it.each(['another date', 'a gift card', 'a transfer'])(
-    'pays no card money as cash after the cash part of an order went into %s',
+    'never refunds a card payment in cash after the cash part of an order went into %s',
     async way => {
       await otherDate()
       const payments = [...cash(30_00), { method: 'card' as const, amountMinor: 60_00 }]
@@ -80,7 +80,7 @@ describe('another date', () => {
     },
   )
 
-  it('on another plan has other seats, and leaves on a gift card what it costs less', async () => {
+  it('assigns other seats on a different plan, and leaves the price difference on a gift card', async () => {
     await otherDate({ rows: 4, blocks: [3] }, 25_00)
     const order = await sold('card', [2, 3])
     const request = await cancelled()
@@ -93,7 +93,7 @@ describe('another date', () => {
     expect((await stored(order)).refunds).toMatchObject([{ newGiftMinor: 10_00 }])
   })
 
-  it('keeps a wheelchair place, also for a ticket that does not name its seat’s kind', async () => {
+  it('keeps a wheelchair place, even for a ticket that does not record its seat kind', async () => {
     const order = await sold('cash', [0])
     const wheelchairAt = (at: number) => (seat: Seat) =>
       seat.slot === at ? { kind: 'wheelchair' as const } : {}
@@ -107,7 +107,7 @@ describe('another date', () => {
     expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
   })
 
-  it.each([0, 1])('gives the wheelchair place at seat %i to the guest who had one', async wheelchairSlot => {
+  it.each([0, 1])('gives the wheelchair place at seat %i to the customer who had one', async wheelchairSlot => {
     const wheelchairAt = (at: number, beside: number) => (seat: Seat) =>
       seat.slot === at
         ? { kind: 'wheelchair' as const }
@@ -122,7 +122,7 @@ describe('another date', () => {
     expect(lines.map(line => line.seatKind)).toEqual(order.lines.map(line => line.seatKind))
   })
 
-  it('is offered, on the order and in the email, only if the production has one', async () => {
+  it('is offered on the order and in the email only if the production has another date', async () => {
     const order = await sold('cash', [0])
     await cancelled()
     const { name, start } = await readEvent(till, eventId)
@@ -142,7 +142,7 @@ describe('another date', () => {
     expect(await offered()).toEqual([true, expect.stringContaining('another date')])
   })
 
-  it('that is called off too, and the next one as well, owes the money the way it first came', async () => {
+  it('owes the refund to the original payment method when the next two dates are cancelled too', async () => {
     await otherDate()
     await openHall(venue.keys, { eventId: 'sunday', rows: 2, blocks: [6] })
     const payments = [{ method: 'card' as const, amountMinor: 40_00, cardLastFour: '4242' }, ...cash(20_00)]
@@ -173,7 +173,7 @@ describe('another date', () => {
     expect(await giftBalance('NEW')).toBe(0)
   })
 
-  it('takes no place and moves no money if it is too full, or the money is gone', async () => {
+  it('takes no seats and moves no money if the date is too full or the money is no longer available', async () => {
     await otherDate({ rows: 1, blocks: [2] })
     await openGift('OWN', 30_00)
     const [large, paid, spent] = [
@@ -196,7 +196,7 @@ describe('another date', () => {
     expect(await venue.all(`claim:${toEventId}`)).toHaveLength(1)
   })
 
-  it('is given once when a till stops halfway, and another goes on', async () => {
+  it('happens once when a till stops halfway and another till resumes it', async () => {
     await otherDate()
     const order = await sold('cash', [0])
     const request = (await cancelled())(order, 'FIRST')

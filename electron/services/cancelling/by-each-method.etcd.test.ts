@@ -20,7 +20,7 @@ const cashier = { username: 'cleo', name: 'Cleo', approvedBy: undefined }
 const venue = venueForEachTest()
 const below = (n: number) => Math.floor(Math.random() * n)
 
-it('gives each guest back what she paid by each method, however often her dates are called off', async () => {
+it('refunds each customer what they paid by each method, however often their dates are cancelled', async () => {
   for (const eventId of dates) await openHall(venue.keys, { eventId, rows: guests, blocks: [ticketsEach] })
   const till = await venue.start('T01', { version: '0.11.0' })
   const { selling, cancelling, seller } = till
@@ -44,7 +44,7 @@ it('gives each guest back what she paid by each method, however often her dates 
     return { paid: { cash: cashMinor, card: card.amountMinor }, orderIds: [sale.orderId] }
   }
 
-  /** The guest takes another date, her money, or nothing yet. */
+  /** The customer chooses another date or a refund, or does nothing yet. */
   async function choose(orderIds: string[], order: Order, eventId: string) {
     const { orderId } = order
     const lostIn = lossesAt(order, await readEvent(till, eventId)).at(-1)?.operationId

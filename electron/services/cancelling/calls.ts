@@ -7,7 +7,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { editRecord } from '../../terminal/edit-record'
 import { type CancellationDependencies, readEvent } from './parts'
 
-/* The ticks of the telephone list. A tick counts only for the news that the guest was told. */
+/* Ticks on the telephone list. A tick applies only to the change that the customer was told about. */
 
 const newsOf = ({ cancellation, start }: Event) => (cancellation ? 'cancelled' : start)
 

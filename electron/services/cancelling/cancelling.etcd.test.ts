@@ -55,7 +55,7 @@ describe('a cancellation', () => {
     expect((await rowOf(orders[1]))?.money).toMatchObject([{ cardLastFour: '4242' }])
   })
 
-  it('lets a cashier pay back alone, but never card money as cash', async () => {
+  it('makes the previewed refunds due, and still lists the same customers long after the event', async () => {
     const order = await sold('card', [0])
     await cancelled()
     await refusedWith(
@@ -70,7 +70,7 @@ describe('a cancellation', () => {
     expect(await rowOf(order)).toMatchObject({ state: 'paid-back' })
   })
 
-  it('puts the money on a new gift card once, and prints that', async () => {
+  it('lets a cashier refund without approval, but never a card payment in cash', async () => {
     await openGift('OWN', 5_00)
     const order = await sold('card', [0, 1])
     await cancelled()
@@ -83,7 +83,7 @@ describe('a cancellation', () => {
     expect(stepPaper(after, step.operationId)).toMatchObject({ gifts: [-1], movesCash: false })
   })
 
-  it('books what the bank has paid, leaves cash due, and names who was paid at a till', async () => {
+  it('puts the refund on a new gift card once, and prints the card', async () => {
     const orders = [await sold('card', [0]), await sold('card', [1]), await sold('cash', [2])] as const
     await cancelled()
     await till.selling.paidBack(cashier, on(orders[1]))
@@ -108,15 +108,15 @@ describe('a cancellation', () => {
   })
 })
 
-describe('a postponement', () => {
-  // Lisbon's clocks go forward between the two.
+describe('records refunds paid by the bank, leaves cash refunds due, and lists customers refunded at a till', () => {
+  // Lisbon's clocks go forward between these two dates.
   const [seenStart, start] = ['2099-03-01T19:30:00.000Z', '2099-05-01T18:30:00.000Z']
   const postpone = (to = start) => till.cancelling.postpone(till.seller, { eventId, seenStart, start: to })
   const giveUp = (order: Order) =>
     till.cancelling.giveUp(cashier, { ...on(order), eventId, places: order.lines.slice(0, 1).map(placeOf) })
   beforeEach(() => changeEvent(eventId, { start: seenStart, doors: '2099-03-01T19:00:00.000Z' }))
 
-  it('keeps every ticket, and takes the doors and the reservations for the night along, once', async () => {
+  it('keeps every ticket, and moves the door time and same-day reservation deadlines exactly once', async () => {
     const [order, forTheNight, forToday] = [
       await sold('cash', [0]),
       await reserved([1], '2099-03-01T18:30:00.000Z'),
@@ -135,7 +135,7 @@ describe('a postponement', () => {
     expect((await stored(forToday)).reservedUntil).toBe(forToday.reservedUntil)
   })
 
-  it('takes along the end of a hold for the night, once, and leaves an earlier deadline', async () => {
+  it('moves a hold’s same-day deadline exactly once, and leaves an earlier deadline unchanged', async () => {
     const deadlines = ['2099-03-01T18:00:00.000Z', '2099-02-01T12:00:00.000Z']
     for (const [slot, releaseAt] of deadlines.entries()) {
       const ranges = [{ areaId, first: slot, last: slot }]
@@ -156,7 +156,7 @@ describe('a postponement', () => {
     ])
   })
 
-  it('takes the deadlines along when the start is only corrected, and not at a later edit', async () => {
+  it('moves the deadlines when the start time is merely corrected, but not on a later edit', async () => {
     const until = '2099-03-01T19:00:00.000Z'
     const order = await reserved([1], until)
     const hold = { eventId, ranges: [{ areaId, first: 0, last: 0 }], kind: 'house' as const, reason: '' }
@@ -172,7 +172,7 @@ describe('a postponement', () => {
     expect((await stored(later)).reservedUntil).toBe(until)
   })
 
-  it('refunds without a PIN those who bought for the old date, until the doors open', async () => {
+  it('refunds tickets bought for the old date without a PIN, until the doors open', async () => {
     const [early, tooLate] = [await sold('card', [0, 1]), await sold('cash', [2])]
     await refusedWith('APPROVAL_NEEDED', giveUp(early))
     await postpone()
@@ -187,7 +187,7 @@ describe('a postponement', () => {
     await refusedWith('APPROVAL_NEEDED', giveUp(tooLate))
   })
 
-  it('to a day on which the hall has another plan says so, and keeps its own', async () => {
+  it('warns if the hall uses another plan on the new day, and keeps the event’s own plan', async () => {
     await otherDate()
     const plan = { hallId: 'main', layoutId: 'rows', version: 1 }
     await changeEvent(eventId, { plan })
@@ -198,7 +198,7 @@ describe('a postponement', () => {
     expect(await check('2099-05-01T10:00:00.000Z')).toEqual({ otherPlan: ball })
     expect(await check('2099-05-02T18:30:00.000Z')).toEqual({})
     expect(await postpone()).toMatchObject({ plan })
-    // The audit would miss these plans.
+    // These plans do not exist, so the audit would report them as missing.
     for (const id of [eventId, toEventId]) await changeEvent(id, { plan: undefined })
   })
 })

@@ -27,10 +27,10 @@ import { rungAt } from './calls'
 import { isToldInTime, nightMs } from './notice'
 import { type CancellationDependencies, readEvent } from './parts'
 
-/** A search is repeated after this time, because a recovery may have brought orders back. */
+/** Search results expire after this time, because a recovery may have restored orders. */
 const searchLastsMs = 10 * 60_000
 
-/** By order, when the email about an event's cancellation or new date goes out. `Infinity` where it may never. */
+/** For each order, when the email about an event's cancellation or new date is sent. `Infinity` if it may never be sent. */
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
 
 export function createConcerned(
@@ -40,7 +40,7 @@ export function createConcerned(
   const { connection, replica, orders, clock } = parts
   const searches = new Map<string, { of: string; atMs: number; orderIds: Promise<string[]> }>()
 
-  /** No claim leads to an order that has lost its places, so all orders are searched, and the result is remembered. */
+  /** An order that has lost its places has no claim pointing to it, so search all orders and cache the result. */
   function everAt({ eventId, cancellation, postponement }: Event): Promise<string[]> {
     const of = JSON.stringify([replica.epoch, cancellation, postponement])
     const known = searches.get(eventId)
@@ -62,7 +62,7 @@ export function createConcerned(
     const event = await readEvent(parts, eventId)
     const seated = await orderIdsOf(connection, eventId)
     const earlier = event.cancellation || event.postponement ? await everAt(event) : []
-    // A blank may be typed in after the search.
+    // A manual ticket may be entered after the search.
     const manualTickets = await manualTicketOrderIds(connection, eventId)
     const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier, ...manualTickets]))
     const rebookedIn = parties.flatMap(({ order }) => order.rebooked?.map(rebooking => rebooking.orderId) ?? [])
@@ -70,7 +70,7 @@ export function createConcerned(
       ({ order }) => keptLines(order).length === 0,
     )
     const endedIds = new Set(ended.map(({ order }) => order.orderId))
-    // A clash that has got a place in this performance stands on the list with that place.
+    // A double sale that has since been given a place at this performance is listed with that place.
     const listedIds = new Set(parties.map(({ order }) => order.orderId))
     const isSeatedHere = ({ order }: EventParty) =>
       order.blankOf === eventId &&
@@ -106,7 +106,7 @@ export function createConcerned(
   }
 }
 
-/** Those whom a door had let in on the night that was called off. They have heard of it in the venue. */
+/** The orders already admitted on the night of the cancelled performance. These customers were informed at the venue. */
 async function orderIdsPresent({ connection }: CancellationDependencies, event: Event): Promise<Set<string>> {
   const night = event.cancellation ? event.start : event.postponement && event.rescheduled?.from
   if (!night) return new Set()
@@ -146,7 +146,7 @@ async function waitingAt({ replica, customers }: CancellationDependencies, event
   })
 }
 
-/** @param endedIds the orders for other dates that have no tickets any more */
+/** @param endedIds the orders for other dates that no longer have any tickets */
 function rowOf(
   party: EventParty,
   event: Event,
@@ -155,12 +155,12 @@ function rowOf(
 ): ConcernedParty {
   const { order, lines, name, phone, email } = party
   const losses = lossesAt(order, event)
-  // A blank without a place counts as one ticket.
+  // A manual ticket without a place counts as one ticket.
   const isDoubleSale = isDoubleSaleAt(order, event.eventId)
-  // After a cancellation no blank gets its seat, though its guest had it.
+  // A manual ticket entered after a cancellation never gets its seat, even though the customer had bought it.
   const isTypedLate = event.cancellation !== undefined && order.startedAt >= event.cancellation.at
   const keptTickets = isDoubleSale ? 1 : lines.length
-  // Beside money that is due, a row does not count the tickets that were settled before.
+  // If a refund is still due, the row omits tickets that were already settled.
   const open = losses.filter(loss => loss.refunds.some(refund => refund.status === 'due'))
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: CancellationLoss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
@@ -216,24 +216,24 @@ function rowOf(
   }
 }
 
-/** Money that a bank or a shop has sent, or that went back to the gift card that paid, has told the guest nothing. */
+/** A refund sent by a bank or shop, or returned to the original gift card, does not mean that the customer has been informed. */
 const wasPaidAtWindow = (refund: Refund): boolean =>
   refund.status !== 'due' &&
   isSomething(refund) &&
   ['cash', 'card'].includes(refund.method) &&
   !keyNameOf(refund.by)
 
-/** Whether the guest gave the tickets up, asked for a gift card, or fetched the money. */
+/** Whether the customer returned the tickets, asked for a gift card, or collected the refund. */
 const hasChosen = (loss: CancellationLoss | undefined): boolean =>
   loss?.refunds.some(
     refund => (refund.dueBy && refund.method === 'gift') || refund.postponedEventId || wasPaidAtWindow(refund),
   ) ?? false
 
-/** Whoever kept some tickets must be told again of a second postponement, or of a cancellation. */
+/** A customer who kept some tickets must be notified again after a second postponement or a cancellation. */
 const isPostponedOnce = ({ lines }: EventParty, { cancellation, postponement }: Event): boolean =>
   !cancellation && lines.every(line => line.eventStart === postponement?.from)
 
-/** What a cancellation would give back now. */
+/** The amount that a cancellation would refund now. */
 function wouldGetMinor({ order, lines }: EventParty): number {
   if (lines.length === 0) return 0
   if (order.status === 'sold') return calledOffMinor(order, lines)

@@ -20,7 +20,7 @@ export const cancellingCapability = capability({
     )
     return { cancelling: createCancelling(terminal) }
   },
-  // An older till would not know that the guests may have their money back.
+  // An older till would not know that customers are entitled to a refund.
   routes: ({ cancelling, settings }): Routes<'cancelling'> => ({
     cancelling: { ...cancelling, postpone: onceSwitchedOn(settings, cancelling.postpone) },
   }),

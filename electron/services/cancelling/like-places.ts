@@ -6,14 +6,14 @@ import { slotState } from '#shared/selling/occupancy'
 import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../data/replica'
 import { choose } from '../selling'
 
-/** The ticket type that sells such a ticket at another performance. */
+/** The equivalent ticket type at another performance. */
 export const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
   (
     [...ticketTypes.values()].find(ticketType => ticketType.value.name === line.ticketName) ??
     ticketTypes.get(line.ticketType)
   )?.value
 
-/** An imported ticket may have a price type that no performance has. It then gets the first one. */
+/** An imported ticket may have a price type that no performance has. In that case, fall back to the first one. */
 export function likePriceType(inventory: EventInventory, line: TicketLine): string {
   const { prices = [] } = likeType(inventory, line) ?? {}
   return (
@@ -24,8 +24,8 @@ export function likePriceType(inventory: EventInventory, line: TicketLine): stri
 }
 
 /**
- * What to ask for so that a party gets places like its own at another performance: the same seats if all are free, and
- * else the best of the same kind. Undefined if the performance has neither.
+ * Builds the request for equivalent places at another performance: the same seats if all are available, otherwise the
+ * best available of the same kind. Undefined if neither is possible.
  */
 export function likePlaces(
   state: ReplicaState,
@@ -34,13 +34,13 @@ export function likePlaces(
   nowMs: number,
 ): { places: 'same' | 'other'; wanted: PlaceSelection[]; lines: readonly TicketLine[] } | undefined {
   const lines = lost.map(line => ({ ...line, priceType: likePriceType(inventory, line) }))
-  // An imported ticket, or one of an early release, does not name its seat's kind.
+  // Imported tickets and tickets from early releases do not record their seat kind.
   const kindOf = (line: TicketLine) => {
     const old = state.inventories.get(line.eventId)
     return line.seatKind ?? (old && placeAt(state, old, line)?.kind) ?? 'seat'
   }
   const isFree = (line: TicketLine) => {
-    // On another plan, the same slot is another seat.
+    // On a different plan, the same slot is a different seat.
     const place = placeAt(state, inventory, line)
     const area = inventory.areas.get(line.areaId)
     const isSame =
@@ -51,7 +51,7 @@ export function likePlaces(
   }
   const linesFor = (wanted: PlaceSelection[]) => {
     try {
-      // Nothing is drawn, so that the guest gets the seats that the cashier has named.
+      // No randomness, so that the customer gets the seats that the cashier quoted.
       const chosen = choose(state, wanted, { nowMs, taken: [], already: [], random: () => 0 }).lines
       return unmetPrice(chosen) ? undefined : chosen
     } catch (error) {
@@ -89,7 +89,7 @@ export function likePlaces(
   if (kept) return { places: 'same', wanted: same, lines: kept }
   const best = linesFor(other)
   if (!best) return undefined
-  // The party's seats come in the order of their row, and the carer must not get the wheelchair place.
+  // Seats are returned in row order, so sort by kind to avoid giving the wheelchair place to the carer.
   const byKind = (one: TicketLine, two: TicketLine) => kindsInTurn(kindOf(one)) - kindsInTurn(kindOf(two))
   const places = best.toSorted(byKind)
   const wantedOf = new Map(

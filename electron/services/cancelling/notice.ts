@@ -1,14 +1,14 @@
 import type { Event } from '#shared/events/event'
 
-/** A guest who hears later than this before the start may be on the way already. */
+/** With less notice than this, a customer may already be on the way. */
 const noticeMs = 3 * 3_600_000
 
-/** What happens within this time of a start belongs to its night. */
+/** Anything within this time of a performance's start is treated as the same night. */
 export const nightMs = 6 * 3_600_000
 
 /**
- * Whether news that goes out at `atMs` reaches a guest before any start that she may believe in. After a postponement
- * that is the old one too, until its night is over.
+ * Whether a notice sent at `atMs` reaches a customer before every start time they might expect. After a postponement,
+ * that includes the old start time until that night is over.
  */
 export function isToldInTime(
   { start, rescheduled }: Pick<Event, 'start' | 'rescheduled'>,

@@ -8,6 +8,6 @@ import type { SellingService } from '../selling'
 
 export type CancellationDependencies = TerminalParts & { customers: Customers; orders: Orders; selling: SellingService }
 
-/** The event as the cluster has it now. @throws Refusal `NOT_FOUND` */
+/** Reads the current event from the cluster. @throws Refusal `NOT_FOUND` */
 export const readEvent = async ({ connection }: CancellationDependencies, eventId: string): Promise<Event> =>
   keyspace.event.read(found(await connection.get(keyspace.event.key(eventId)), 'event', eventId))

@@ -12,7 +12,7 @@ import { heldPlaces } from '../house-seats'
 import { type Approved, waitingListAt } from '../selling'
 import { type CancellationDependencies, readEvent } from './parts'
 
-/** A reservation or a hold that ends within this time before the start was meant to last until the night. */
+/** A reservation or hold that expires within this time before the start is assumed to be tied to the day of the performance. */
 const onTheNightMs = 86_400_000
 
 export async function checkDate(parts: CancellationDependencies, { eventId, start }: Input<'cancelling', 'checkDate'>) {
@@ -38,7 +38,10 @@ export async function checkDate(parts: CancellationDependencies, { eventId, star
   }
 }
 
-/** Postpones the event, and then the reservations and holds that would end on its old date. Asked again, it does what is left. */
+/**
+ * Postpones the event, then the reservations and holds that would expire on its old date. A retry completes any remaining
+ * work.
+ */
 export async function postpone(
   parts: CancellationDependencies,
   by: Approved,
@@ -49,15 +52,18 @@ export async function postpone(
   return event
 }
 
-/** Gives the reservations and holds that were to last until the start `from` as long before the event's new start, once. */
+/**
+ * Moves reservation and hold deadlines that were tied to the old start `from`, keeping the same offset from the new
+ * start. Idempotent.
+ */
 export async function shiftDeadlines(parts: CancellationDependencies, by: Approved, event: Event, from: string): Promise<void> {
   const { orders, selling, replica, log } = parts
   const { time } = movingWith(from, event.start, venueOf(replica.state)?.timeZone)
   const isOnTheNight = (until: string) => Date.parse(until) >= Date.parse(from) - onTheNightMs
-  // A draft does not count its new starts.
+  // A draft has no reschedule counter, so use its start time instead.
   const turn = event.status === 'draft' ? Date.parse(event.start) : event.rescheduled?.times
   const stepOf = (id: string) => `${id}.postponed-${turn}`
-  // What was collected, sold or released meanwhile must not hold up the rest.
+  // Skip anything collected, sold or released in the meantime, so that it does not block the rest.
   const passOver = (err: unknown) => {
     if (!isRefusal(err)) throw err
     log.info({ 'event.action': 'deadline-not-postponed', err }, 'could not move a deadline with its event')
@@ -67,7 +73,7 @@ export async function shiftDeadlines(parts: CancellationDependencies, by: Approv
   for (const { order, lines } of await orders.partiesAt(eventId)) {
     const { orderId, status, reservedUntil: until } = order
     if (status !== 'reserved' || !until || !isOnTheNight(until) || lines.length < order.lines.length) continue
-    // An offer that nobody has accepted keeps its time, so that the next in line get their turn.
+    // An unaccepted offer keeps its deadline, so that the next customers on the waiting list get their turn.
     if (offers.has(orderId) && Date.parse(until) < acceptedEndMs({ start: from })) continue
     await selling
       .extendReservation(by, { orderId, operationId: stepOf(orderId), until: time(until) })

@@ -43,8 +43,8 @@ export async function otherDates(parts: CancellationDependencies, asked: OtherDa
 }
 
 /**
- * Holds the new places, moves the money to a gift card, and sells the places for that card. Wherever this stops, the guest
- * has either the money or the tickets, and the next call goes on.
+ * Holds the new places, moves the money to a gift card, and pays for the places with that card. If this is interrupted at
+ * any point, the customer has either the money or the tickets, and the next call resumes.
  * @returns the new order
  */
 export async function rebook(
@@ -55,7 +55,7 @@ export async function rebook(
   const { selling, connection, replica, clock } = parts
   const { orderId, lostIn, toEventId, code } = step
   const { event, order, loss } = await readLoss(parts, step)
-  // Whoever called the performance off has approved that its guests keep their prices.
+  // The user who cancelled or postponed the performance implicitly approved keeping the original prices.
   const by = { ...cashier, approvedBy: (event.cancellation ?? event.postponement)?.by }
   const collected = (made: Order, paidFrom: Order) =>
     made.status === 'reserved'
@@ -88,7 +88,7 @@ export async function rebook(
       })
     const costsMinor = selling.view(basket).totalMinor
     if (costsMinor > amountOf(loss.refunds)) throw new Refusal('NO_LIKE_PLACES', {})
-    // What went back to a gift card earlier may have been spent since.
+    // An earlier refund to a gift card may since have been spent.
     const dueMinor = amountOf(loss.refunds.filter(refund => refund.status === 'due'))
     await giftsSpent(connection, creditIn(order, lostIn, costsMinor - dueMinor), order.currency)
     const credited = await selling.beginRebooking(by, {
@@ -108,23 +108,23 @@ export async function rebook(
     const named = { customerName: nameOn(order)?.slice(0, 80), customerPhone: order.customerPhone }
     if (!named.customerName && !named.customerPhone)
       return (await selling.commit(by, { ...guest, payments: creditIn(credited, lostIn, costsMinor) })).order
-    // Only an order that begins as a reservation carries a name, and is found by it.
+    // Only an order that starts as a reservation stores a name and can be found by it.
     const until = new Date(salesEndMs(to.event)).toISOString()
     return await collected((await selling.reserve(by, { ...guest, ...named, until })).order, credited)
   } catch (error) {
-    // If this fails too, the basket ends with its lease.
+    // If this fails too, the basket expires with its lease.
     await selling.release(sale.basketId).catch(() => {})
     throw error
   }
 }
 
-/** The order of an earlier try. If there is none, its tombstone makes sure that there never will be. */
+/** The order from an earlier attempt. If there is none, a tombstone ensures that the attempt can never commit. */
 async function madeOrGivenUp({ connection, selling }: CancellationDependencies, orderId: string): Promise<Order | undefined> {
   const [made] = await readOrders(connection, [orderId])
   return (made ?? (await selling.settle(orderId)))?.order
 }
 
-/** The new tickets that cost more than their old ones did, by what was paid. */
+/** The new tickets that cost more than the old ones, grouped by the price originally paid. */
 function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], order: Order, loss: CancellationLoss) {
   const left = [...loss.lines]
   const byPaid = new Map<number, TicketLine[]>()
@@ -140,7 +140,10 @@ function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], 
   return byPaid
 }
 
-/** Pays a sum from the gift cards that got the lost tickets' money. A card that was made for it is used up first. */
+/**
+ * Pays an amount from the gift cards that received the refund for the lost tickets. A card issued for that refund is used
+ * first.
+ */
 function creditIn(
   { refunds }: Order,
   lostIn: string,

@@ -9,11 +9,11 @@ import { type CancellationDependencies, readEvent } from './parts'
 import { checkDate, postpone } from './postponing'
 import { otherDates, rebook } from './rebooking'
 
-/** Gets the order for another date, and the one that it replaces. It may get the same pair again. */
+/** Called with the rebooked order and the order it replaces. May be called more than once for the same pair. */
 export type AfterRebooking = (by: Approved, made: { orderId: string; earlierId: string }) => Promise<void>
 
 export interface Cancelling extends Service<'cancelling', ProcedureName<'cancelling'>, Approved> {
-  /** Lets the telephone list know whom an email reaches in time. */
+  /** Lets the telephone list find out which customers will get an email in time. */
   askForMailTimes(ask: MailTimes): void
   onRebooked(listener: AfterRebooking): void
 }

@@ -26,7 +26,7 @@ async function postpone(reason?: string) {
   await till.cancelling.postpone(till.seller, { eventId, seenStart, start, reason })
 }
 
-it('gives the guests the reason of the latest news in its own email', async () => {
+it('gives customers the reason for the latest change in the email about that change', async () => {
   async function secondParagraph() {
     await till.caughtUp()
     const { name, start, cancellation, rescheduled } = await readEvent(till, eventId)
@@ -44,7 +44,7 @@ it('gives the guests the reason of the latest news in its own email', async () =
   expect(await secondParagraph()).toBe('The singer is ill.')
 })
 
-it('keeps a tick of the telephone list until there is other news', async () => {
+it('keeps a tick on the telephone list until the event changes again', async () => {
   const rung = async () => (await till.cancelling.concerned({ eventId })).rung
   const mark = (isRung: boolean) =>
     till.cancelling.markRung(till.seller, { eventId, partyIds: [orderId], isRung })

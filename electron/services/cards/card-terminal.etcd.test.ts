@@ -31,7 +31,7 @@ afterEach(async () => {
 
 const payment = `payment ${seatMinor}`
 
-/** An order of these seats that waits for one card. */
+/** Creates an order for these seats that is awaiting one card payment. */
 async function waiting(...slots: number[]) {
   const sale = newSale()
   await till.page.selling.hold({ ...sale, wanted: seats(...slots) })
@@ -55,7 +55,7 @@ async function deskThat(is: (desk: CardDesk) => boolean, page = till.page): Prom
   throw new Error('the feed ended')
 }
 
-/** Starts the till again on its data folder, with the admin signed in. */
+/** Restarts the till with the same data folder and signs the admin in. */
 async function restarted() {
   const { namespace, dataDir } = till
   const app = await startApp(await workerCluster(), { namespace, dataDir })
@@ -67,7 +67,7 @@ async function restarted() {
 const hasMade = (...made: string[]) => expect.poll(device.books.made).toEqual(made)
 const isIdle = () => deskThat(({ running }) => !running)
 
-it('charges a card once however often it is asked, one card at a time, and prints both receipts', async () => {
+it('charges a card once despite repeated requests, one card at a time, and prints both receipts', async () => {
   const { cardTerminal } = till.page
   const [card, other] = [await waiting(0), await waiting(1)]
   const presented = device.nextCard()
@@ -87,7 +87,7 @@ it('charges a card once however often it is asked, one card at a time, and print
   await expect(cardTerminal.charge(other)).rejects.toMatchObject({ code: 'ORDER_IS' })
 })
 
-it('tries a card again after it was declined, unless it is to be tried only once', async () => {
+it('retries a declined card, unless only one attempt is allowed', async () => {
   const card = await waiting(0)
   device.plan('declines')
   for (const input of [card, { ...card, once: true }])
@@ -95,7 +95,7 @@ it('tries a card again after it was declined, unless it is to be tried only once
   expect(await till.page.cardTerminal.charge(card)).toMatchObject({ is: 'done' })
 })
 
-it('finds a charge whose answer was lost, and one that was made while the till restarted', async () => {
+it('finds a charge whose response was lost, and one made while the till was restarting', async () => {
   device.plan('cut-after-charge')
   expect(await till.page.cardTerminal.charge(await waiting(0))).toMatchObject({ is: 'done' })
 
@@ -113,7 +113,7 @@ it('finds a charge whose answer was lost, and one that was made while the till r
   expect(device.books.made()).toEqual([payment, payment])
 })
 
-it('owes a card what was charged for an order that the cashier has let go', async () => {
+it('owes a card refund for a charge on an order that the cashier abandoned', async () => {
   const { cardTerminal } = till.page
   const card = await waiting(0)
   await cardTerminal.charge(card)
@@ -127,7 +127,7 @@ it('owes a card what was charged for an order that the cashier has let go', asyn
   await expect(cardTerminal.giveBack({ taskId: 'other' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
-it('reverses a voided sale, refunds a ticket, and closes the day once with the sum that the till has', async () => {
+it('reverses a voided sale, refunds a ticket, and closes the day once with the till’s total', async () => {
   const { orders, cardTerminal } = till.page
   const undo = { orderId: (await sold(0)).orderId, operationId: newId() }
   await orders.void(undo)
@@ -155,12 +155,12 @@ it('reverses a voided sale, refunds a ticket, and closes the day once with the s
   expect(await cardTerminal.endOfDay({ operationId: newId() })).toMatchObject({ tillMinor: 0 })
 })
 
-it('keeps owing what the terminal did not give back, until the cashier says that it is done', async () => {
+it('keeps a refund due if the terminal did not make it, until the cashier marks it as done', async () => {
   const card = await waiting(0)
   await till.page.cardTerminal.charge(card)
   await say(card, 'refund-due')
   await till.page.orders.paidBack({ orderId: card.orderId, operationId: newId() })
-  // It may have been given back by hand already, so the terminal is not asked until the cashier says so.
+  // It may already have been refunded manually, so nothing is sent to the terminal until the cashier confirms.
   const asked = await deskThat(desk => desk.owed.length > 0)
   device.plan('cancels')
   await till.page.cardTerminal.giveBack({ taskId: asked.owed[0]?.taskId ?? '' })
@@ -171,7 +171,7 @@ it('keeps owing what the terminal did not give back, until the cashier says that
   expect(device.books.made()).toEqual([payment])
 })
 
-it('keeps the receipts that a printer did not print', async () => {
+it('keeps receipts that failed to print', async () => {
   await till.printer.become('off')
   await sold(0)
   await deskThat(({ unprinted }) => unprinted === 2)
@@ -180,7 +180,7 @@ it('keeps the receipts that a printer did not print', async () => {
   expect(till.printer.sheets).toHaveLength(2)
 })
 
-it('is stored as a manual terminal with one more field, and is counted by hand only without it', async () => {
+it('is stored as a manual terminal with one extra field, and is counted manually only without that field', async () => {
   const shift = await openShift(till.page, 1, 0)
   await sold(0)
   const counted = async () => (await till.page.drawers.toCount({ shift })).cardMachines
@@ -196,7 +196,7 @@ it('is stored as a manual terminal with one more field, and is counted by hand o
   await expect.poll(counted).toHaveLength(1)
 })
 
-it('owes a card, once, the refund that was booked just before a crash, but none from before it drove the terminal', async () => {
+it('owes a card refund recorded just before a crash exactly once, but none from before the terminal was integrated', async () => {
   const { orders, settings, cardTerminal } = till.page
   const [byHand, given, cutShort] = [await sold(0), await sold(1), await sold(2)]
   const undo = ({ orderId }: typeof given) => orders.void({ orderId, operationId: newId() })
@@ -208,7 +208,7 @@ it('owes a card, once, the refund that was booked just before a crash, but none 
   await undo(given)
   await deskThat(desk => desk.given !== undefined && !desk.running)
 
-  // The journal is put back to what a crash right after the booking leaves.
+  // Reset the journal to its state after a crash just after the refund was recorded.
   const journal = join(till.dataDir, 'cards.ndjson')
   const beforeCrash = await readFile(journal)
   const presented = device.nextCard()
@@ -253,7 +253,7 @@ it('records an end of day once, in the audit trail and in the Z report of its ti
   ])
 })
 
-it('signs on and closes the day in the currency of the events, if the settings name none', async () => {
+it('signs on and closes the day in the events’ currency if the settings specify none', async () => {
   const connection = (await workerCluster()).connection(till.namespace)
   const { event } = keyspace
   const { kvs } = await connection.range(event.prefix(), prefixEnd(event.prefix()))

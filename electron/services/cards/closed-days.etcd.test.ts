@@ -5,7 +5,7 @@ import { startFakeCardTerminal } from '../../tools/testing/fake-card-terminal'
 import { newSale, seats } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 
-it('books an end of day that is made the next morning to the evening whose payments it hands in', async () => {
+it('assigns an end of day run the next morning to the evening whose payments it submits', async () => {
   await using device = await startFakeCardTerminal()
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()

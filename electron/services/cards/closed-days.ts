@@ -9,8 +9,8 @@ import type { CardJournalEntry } from './journal'
 const againMs = 2_000
 
 /**
- * Stores each end of day among these tasks with its audit record, once. Waits for a cluster that does not answer.
- * @param signal ends the waiting
+ * Stores each end of day among these tasks exactly once, with its audit record. Waits if the cluster is unreachable.
+ * @param signal aborts the wait
  */
 export async function recordDays(
   { auditLog, terminalId }: Uses<'auditLog' | 'terminalId'>,

@@ -1,20 +1,20 @@
 import type { CardOutcome } from '#shared/cards/card-terminal'
 import { type CardJournalEntry, isDone } from './journal'
 
-/** The tasks that the terminal has done since its last end of day. */
+/** The tasks that the terminal has completed since its last end of day. */
 function openDay(entries: readonly CardJournalEntry[]): CardJournalEntry[] {
   const done = entries.filter(isDone)
   return done.slice(done.findLastIndex(({ task }) => task.does === 'close-day') + 1)
 }
 
-/** What the till has had the terminal take since its last end of day, less what it has had it give back. */
+/** The total that the till has charged through the terminal since the last end of day, net of refunds. */
 export const openDayMinor = (entries: readonly CardJournalEntry[]): number =>
   openDay(entries).reduce((sum, { task }) => sum + (task.does === 'charge' ? 1 : -1) * task.amountMinor, 0)
 
-/** When the terminal last moved money, if it has since its last end of day. */
+/** The time of the terminal's last charge or refund since its last end of day, if any. */
 export const lastMovedAt = (entries: readonly CardJournalEntry[]): number | undefined => openDay(entries).at(-1)?.at
 
-/** The reference of a charge that a reversal can undo: one of the same order and amount, and of the open day. */
+/** The reference of a charge that can be reversed: one for the same order and amount since the last end of day. */
 export function reversible(entries: readonly CardJournalEntry[], { order, task: back }: CardJournalEntry): string | undefined {
   const day = openDay(entries).filter(entry => entry.order?.orderId === order?.orderId)
   return day
@@ -26,7 +26,7 @@ export function reversible(entries: readonly CardJournalEntry[], { order, task: 
     .find(reference => !day.some(({ task }) => task.reverses === reference))
 }
 
-/** The last four digits of the card that money goes back to, if the order's charges leave no doubt. */
+/** The last four digits of the card to refund, if the order's charges identify it unambiguously. */
 export function cardOf(entries: readonly CardJournalEntry[], back: CardJournalEntry): string | undefined {
   const reference = back.task.reverses ?? reversible(entries, back)
   const cards = entries.flatMap(({ task, order, outcome }) => {
@@ -36,7 +36,7 @@ export function cardOf(entries: readonly CardJournalEntry[], back: CardJournalEn
   return new Set(cards).size === 1 ? cards[0] : undefined
 }
 
-/** A terminal's total has no sign. It is negative if the till has given back more than it took. */
+/** A terminal reports an unsigned total. Make it negative if the till refunded more than it charged. */
 export function withSignOf(tillMinor: number, outcome: CardOutcome): CardOutcome {
   if (outcome.is !== 'done' || !outcome.totals || tillMinor >= 0) return outcome
   return { ...outcome, totals: { ...outcome.totals, totalMinor: 0 - outcome.totals.totalMinor } }

@@ -1,25 +1,25 @@
 import type { CardOutcome, CardStatus, NotDone } from '#shared/cards/card-terminal'
 
-/** What a card terminal is asked to do. */
+/** A request to a card terminal. */
 export interface Task {
   does: 'charge' | 'give-back' | 'close-day'
-  /** For the end of day: 0. */
+  /** 0 for the end of day. */
   amountMinor: number
   currency: string
   /** The reference of a charge that the terminal may reverse, instead of making a refund. */
   reverses?: string | undefined
 }
 
-/** Where a terminal stood just before a task. From it, the driver can later tell whether the task was done. */
+/** A terminal's state just before a task. The driver can later use it to determine whether the task was carried out. */
 export interface CardTraceMark {
   deviceId: string
-  /** The number of its last transaction, if it tells. */
+  /** The number of the terminal's last transaction, if it reports one. */
   trace?: number | undefined
 }
 
 export interface CardListener {
   status(status: CardStatus): void
-  /** A whole receipt for the till's printer. Its lines are laid out with spaces. */
+  /** A complete receipt for the till's printer, with its lines already padded with spaces. */
   receipt(lines: string[]): void
 }
 
@@ -30,14 +30,14 @@ export interface TaskListener extends CardListener {
   beginning(mark: CardTraceMark): Promise<void>
 }
 
-/** The terminal may have done the task, and gave no answer. It can be asked later. */
+/** The terminal did not respond, but may have carried out the task. It can be queried later. */
 export const noAnswer = { is: 'no-answer' } as const
 export type CardResponse = CardOutcome | typeof noAnswer
 
-/** Speaks one protocol with one card terminal. Each call opens a connection of its own, and ends it. */
+/** Implements one protocol for one card terminal. Each call opens and closes its own connection. */
 export interface Driver {
   signOn(currency: string): Promise<{ is: 'ready'; deviceId: string } | NotDone>
   carryOut(task: Task, listener: TaskListener): Promise<CardResponse>
-  /** Asks what became of a task that got no answer. No other task may have been sent since. */
+  /** Queries the outcome of a task that got no response. Valid only if no other task has been sent since. */
   findOut(task: Task, before: CardTraceMark, listener: CardListener): Promise<CardResponse>
 }

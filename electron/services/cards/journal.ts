@@ -6,29 +6,32 @@ import { writeWhole } from '../../platform/files/write-whole'
 import type { Log } from '../../platform/logging/log'
 import type { CardTraceMark, Task } from './driver'
 
-/** What the till knows of one task of its card terminal. */
+/** The till's record of one card terminal task. */
 export interface CardJournalEntry {
   taskId: string
   task: Task
   order?: { orderId: string; number: string }
   /** Epoch milliseconds of the last change. */
   at: number
-  /** Set from just before the task is sent until the terminal has said what it did. */
+  /** Set from just before the task is sent until the terminal reports the outcome. */
   sentAfter?: CardTraceMark | undefined
-  /** How the last try ended. */
+  /** The outcome of the last attempt. */
   outcome?: CardOutcome | undefined
-  /** For money back: the cashier says that it has reached the card without the till. */
+  /** For a refund: the cashier confirmed that the card was refunded manually. */
   isByHand?: boolean
-  /** For the end of day: the till's own sum of that day, the business day of its last payment, and who closes it. */
+  /** For the end of day: the till's own total for the day, the business day of its last payment, and the user closing it. */
   closes?: { tillMinor: number; day: string; by: string }
 }
 
-/** The tasks of a till's card terminal. Each line of the file is a whole entry, and replaces those before it. */
+/**
+ * The tasks of a till's card terminal. Each line of the file is a complete entry and supersedes earlier lines for the
+ * same task.
+ */
 export interface CardJournal {
   get(taskId: string): CardJournalEntry | undefined
-  /** The one that changed last is the last. */
+  /** Ordered by last change, oldest first. */
   all(): CardJournalEntry[]
-  /** `get` has the entry at once, and the disk when this resolves. @throws Refusal `DISK_FAILED` */
+  /** The entry is visible to `get` immediately, and is on disk when this resolves. @throws Refusal `DISK_FAILED` */
   put(entry: Omit<CardJournalEntry, 'at'>): Promise<void>
   close(): Promise<void>
 }
@@ -37,7 +40,7 @@ export const isDone = (entry: CardJournalEntry | undefined): boolean => entry?.o
 export const isOwed = (entry: CardJournalEntry): boolean =>
   entry.task.does === 'give-back' && !isDone(entry) && !entry.isByHand
 
-/** For so long the journal remembers a task that is settled. */
+/** How long the journal keeps a settled task. */
 export const keptMs = 90 * 24 * 60 * 60_000
 
 /** Opens the journal, and drops the settled entries that are older than ninety days. */

@@ -7,16 +7,16 @@ import type { Uses } from '../../terminal/uses'
 import { orderIdIn, readOrder } from '../orders'
 import { keptMs } from './journal'
 
-/** A card gets its money within moments of the step. Only a step whose answer was lost can have many records after it. */
+/** A card is refunded within moments of the step. Only a step whose response was lost can be followed by many records. */
 const recordsRead = 200
 
-/** This till's last audit records, since it got the kind of card device that it has now. */
+/** This till's most recent audit records since it switched to its current type of card device. */
 export async function recordsWithThisDevice(options: Uses<'auditLog' | 'connection' | 'terminalId'>) {
   const records = await lastRecords(options, recordsRead)
   return records.slice(records.findLastIndex(({ action }) => isAction(action, 'card-device-set')) + 1)
 }
 
-/** The steps among these records, each with its order as it stands. */
+/** The steps in these records, each with the current state of its order. */
 export async function* stepsIn(
   { connection, clock }: Uses<'connection' | 'clock'>,
   records: readonly AuditRecord[],
@@ -30,7 +30,7 @@ export async function* stepsIn(
   }
 }
 
-/** The card refunds that these records' steps have made due, and that nobody has confirmed. */
+/** The unconfirmed card refunds that the steps in these records made due. */
 export async function unconfirmedIn(...asked: Parameters<typeof stepsIn>): Promise<RefundByHand[]> {
   const refunds: RefundByHand[] = []
   for await (const { order, operationId, action } of stepsIn(...asked)) {
@@ -40,7 +40,7 @@ export async function unconfirmedIn(...asked: Parameters<typeof stepsIn>): Promi
   return refunds
 }
 
-/** One order that is gone or unreadable must not keep the till from starting. */
+/** A single missing or unreadable order must not prevent the till from starting. */
 function unlessRefused(error: unknown): undefined {
   if (!isRefusal(error, 'NOT_FOUND') && !isRefusal(error, 'UNREADABLE')) throw error
 }

@@ -4,7 +4,7 @@ import type { Order, Payment } from '#shared/orders/order'
 import { cardOf } from './day'
 import { type CardJournalEntry, isDone, isOwed } from './journal'
 
-/** An amount that goes back to a card. */
+/** An amount to refund to a card. */
 export interface CardRefundTask {
   taskId: string
   amountMinor: number
@@ -16,8 +16,8 @@ export const backOfPayment = ({ paymentId, amountMinor }: Payment): CardRefundTa
 })
 
 /**
- * What the step `operationId` has booked as given back to cards. A refund with a reference is left out: the cashier has
- * copied that from a terminal's receipt, so the card has the money.
+ * The card refunds recorded by the step `operationId`. Refunds with a reference are omitted: the cashier copied the
+ * reference from a terminal receipt, so the card has already been refunded.
  */
 export function moneyBackOf(order: Order, operationId: string): CardRefundTask[] {
   const paysBack = order.steps?.filter(({ action }) => isAction(action, 'paid-back')) ?? []
@@ -27,10 +27,10 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
       refund.method === 'card' &&
       refund.status !== 'due' &&
       refund.reference === undefined &&
-      // A due refund is paid by a later step, and carries that step's time.
+      // A refund that was due is paid by a later step, and has that step's timestamp.
       (refund.dueSince ? refund.at === own?.at : refund.operationId === operationId),
   )
-  // A payment does not say which step paid it back, so that is certain only for the order's first such step.
+  // A payment does not record which step refunded it, so the step is only certain for the order's first refund.
   const payments = own && paysBack.length === 1 ? order.payments : []
   return [
     ...refunds.map(({ refundId, amountMinor }) => ({ taskId: `${refundId}.refund`, amountMinor })),
@@ -41,10 +41,10 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
 export const paysBack = ({ steps = [] }: Order, operationId: string): boolean =>
   steps.some(step => step.operationId === operationId && isAction(step.action, 'paid-back'))
 
-/** For so long, a page that opens is told what the terminal has given back. */
+/** A newly opened page is shown the terminal's last refund for this long. */
 const recentMs = 5 * 60_000
 
-/** What cards are still to get, and what one has just got. */
+/** The outstanding card refunds, and the one just completed. */
 export function moneyBackIn(entries: readonly CardJournalEntry[], nowMs: number): Pick<CardDesk, 'owed' | 'given'> {
   const last = entries.at(-1)
   const isGiven = last?.task.does === 'give-back' && isDone(last) && last.at > nowMs - recentMs

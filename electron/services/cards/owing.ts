@@ -9,11 +9,11 @@ interface OwingOptions extends Uses<'auditLog' | 'connection' | 'terminalId' | '
   onChange(): void
 }
 
-/** Notes in the journal what cards are to get back, each amount once. It sends nothing to the terminal. */
+/** Records outstanding card refunds in the journal, each exactly once. Sends nothing to the terminal. */
 export function createOwing(options: OwingOptions) {
   const { journal, onChange } = options
 
-  /** @returns the ids of the tasks that the journal did not have yet */
+  /** @returns the ids of the tasks that were not already in the journal */
   async function owe({ orderId, number, currency }: Order, all: CardRefundTask[]): Promise<string[]> {
     const unnoted = all.filter(({ taskId }) => !journal.get(taskId))
     const order = { orderId, number }
@@ -26,7 +26,7 @@ export function createOwing(options: OwingOptions) {
     return unnoted.map(({ taskId }) => taskId)
   }
 
-  /** What the terminal has charged although the order lists the payment as declined. */
+  /** Charges that the terminal made even though the order lists the payment as declined. */
   const disowned = (order: Order) =>
     owe(
       order,
@@ -35,10 +35,10 @@ export function createOwing(options: OwingOptions) {
         .map(backOfPayment),
     )
 
-  /** What a step has booked as given back to cards. */
+  /** The card refunds recorded by a step. */
   const booked = (order: Order, operationId: string) => owe(order, moneyBackOf(order, operationId))
 
-  /** What the last steps before a crash owe. */
+  /** Records the refunds owed by the last steps before a crash. */
   async function recover() {
     for await (const { order, operationId } of stepsIn(options, await recordsWithThisDevice(options)))
       await Promise.all([disowned(order), booked(order, operationId)])

@@ -1,4 +1,4 @@
-/** Prints a card terminal's receipts, and keeps those that did not come out until the till stops. */
+/** Prints a card terminal's receipts, and keeps any that failed to print until the till shuts down. */
 export function createReceipts(print: (lines: readonly string[]) => Promise<boolean>, onChange: () => void) {
   const unprinted: (readonly string[])[] = []
   async function add(lines: readonly string[]) {

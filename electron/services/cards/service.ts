@@ -26,16 +26,16 @@ import { createReceipts } from './receipts'
 import { createTasks } from './tasks'
 import { zvtDriver } from './zvt'
 
-/** The card terminal that this till drives. It moves the money that orders name, and never changes an order. */
+/** The card terminal that this till controls. It charges and refunds the amounts in orders, but never changes an order. */
 export interface CardTerminal
   extends Service<'cardTerminal', Exclude<ProcedureName<'cardTerminal'>, 'desk'>> {
   readonly desk: Feed<CardDesk, CardDesk>
-  /** How a charge ended. A task is on the disk before it is sent, so one that is not there took no money. */
+  /** The outcome of a charge. A task is written to disk before it is sent, so an unrecorded task charged nothing. */
   lastWord(paymentId: string): Promise<CardOutcome>
-  /** Has the terminal give back what a step has booked as given back to a card. Nobody waits for it. */
+  /** Sends a step's card refunds to the terminal in the background. */
   after(done: DoneStep): void
   /**
-   * Finds what a crash has left undone: money back is shown as owed, and an end of day is recorded. Call it after the
+   * Handles work left unfinished by a crash: shows refunds as due, and records any end of day. Call it after the
    * interrupted steps are settled. @throws ClusterFailure
    */
   recover(): Promise<void>
@@ -44,21 +44,21 @@ export interface CardTerminal
 
 export interface CardTerminalOptions extends TerminalParts {
   dataDir: string
-  /** Prints a receipt on the till's printer. @returns whether it came out */
+  /** Prints a receipt on the till's printer. @returns whether it printed */
   print(lines: readonly string[]): Promise<boolean>
 }
 
-/** After a lost answer, the till asks four more times before it asks the cashier. */
+/** After a lost response, the till queries the terminal four more times before asking the cashier. */
 const pausesMs = [250, 1_000, 2_000, 4_000]
 
-/** Opens the journal of the card terminal's tasks. The terminal itself is not asked before the first task. */
+/** Opens the journal of the card terminal's tasks. The terminal itself is not contacted until the first task. */
 export async function createCardTerminal(options: CardTerminalOptions): Promise<CardTerminal> {
   const { connection, replica, terminalId, dataDir, clock, log } = options
   const journal = await openCardJournal(join(dataDir, 'cards.ndjson'), log, () => clock.now())
   const closing = new AbortController()
   const epoch = randomUUID()
   let changes = 0
-  /** The last records before this start, until a page has been told of their card refunds. */
+  /** The last records from before start-up, kept until their card refunds have been sent to a page. */
   let beforeStart: AuditRecord[] = []
   const onChange = () => desk.publish(++changes, now())
 
@@ -107,7 +107,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     const order = await readOrder(connection, orderId)
     const { number, status, currency } = order
     const card = openCard(order)
-    // Only the till that asked for a card can know whether it was charged.
+    // Only the till that requested the card payment can know whether the card was charged.
     if (card?.paymentId !== paymentId || hostOf(replica.state, card.askedAt ?? '') !== terminalId)
       throw new Refusal('ORDER_IS', { number, status })
     const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
@@ -126,11 +126,11 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     await owing.disowned(order)
     if (!operationId || isUnattended || !settings()) return
     const taskIds = await owing.booked(order, operationId)
-    // Whoever records money as paid back may have given it back by hand already, so the cashier decides.
+    // A cashier who records a refund as paid may already have made it manually, so leave the decision to them.
     if (!paysBack(order, operationId)) for (const taskId of taskIds) await giveBack(taskId)
   }
 
-  /** An end of day that is made the next morning belongs to the evening whose payments it hands in. */
+  /** An end of day run the next morning belongs to the evening whose payments it submits. */
   function closedBy({ username }: Actor) {
     const entries = journal.all()
     const movedAt = lastMovedAt(entries)

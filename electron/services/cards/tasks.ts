@@ -6,14 +6,14 @@ import type { CardJournal, CardJournalEntry } from './journal'
 
 export interface TasksOptions {
   journal: CardJournal
-  /** The terminal of this till's settings, if there is one. */
+  /** The card terminal configured for this till, if any. */
   driver(): Driver | undefined
-  /** The pauses between the questions to a terminal whose answer was lost. */
+  /** The delays between queries to a terminal whose response was lost. */
   pausesMs: readonly number[]
   closing: AbortSignal
   onReceipt(lines: string[]): void
   onChange(): void
-  /** The terminal has done this task. */
+  /** Called when the terminal has completed a task. */
   onDone(entry: CardJournalEntry): void
 }
 
@@ -29,8 +29,8 @@ interface RunningCardTask {
 const unknown = { is: 'unknown' } as const
 
 /**
- * Runs the tasks of a card terminal, one at a time and each at most once. A task is on the disk before it is sent. A
- * terminal tells only of its last transaction, so nothing is sent while the task before has no answer.
+ * Runs a card terminal's tasks one at a time, each at most once. A task is written to disk before it is sent. A terminal
+ * only reports its last transaction, so nothing is sent while the previous task is unanswered.
  */
 export function createTasks(options: TasksOptions) {
   const { journal, driver, pausesMs, closing, onReceipt, onChange, onDone } = options
@@ -54,14 +54,17 @@ export function createTasks(options: TasksOptions) {
   }
 
   async function ended(entry: CardTaskRequest, outcome: CardOutcome): Promise<CardOutcome> {
-    // If the disk fails now, the page still learns the outcome, and the next start asks the terminal again.
+    // If this write fails, the page still gets the outcome, and the terminal is queried again at the next start-up.
     await journal.put({ ...entry, sentAfter: undefined, outcome }).catch(() => {})
     const stored = journal.get(entry.taskId)
     if (stored && outcome.is === 'done') onDone(stored)
     return outcome
   }
 
-  /** Asks the terminal about the task that has no answer, once and then after each pause. @returns whether none is left */
+  /**
+   * Queries the terminal about the unanswered task, immediately and then after each pause. @returns whether no unanswered
+   * task remains
+   */
   async function findOut(pauses: readonly number[]): Promise<boolean> {
     const open = journal.all().find(({ sentAfter }) => sentAfter)
     if (!open?.sentAfter) return true
@@ -99,7 +102,7 @@ export function createTasks(options: TasksOptions) {
 
   return {
     running: (): CardDesk['running'] => running && { taskId: running.taskId, status: running.status },
-    /** Carries a task out, unless it is running or done. @param wanted is called only if the task is to be sent */
+    /** Runs a task, unless it is already running or done. @param wanted called only if the task is going to be sent */
     async run(taskId: string, wanted: () => Promise<CardTaskRequest>): Promise<CardOutcome> {
       if (running?.taskId === taskId) return running.outcome
       const entry = journal.get(taskId)
@@ -107,7 +110,7 @@ export function createTasks(options: TasksOptions) {
       if (!running) return alone(taskId, abort => carryOut(taskId, wanted, abort))
       return entry?.sentAfter ? unknown : { is: 'not-done', why: 'busy' }
     },
-    /** How a task ended. If it has no answer, the terminal is asked. */
+    /** The outcome of a task. Queries the terminal if the task is unanswered. */
     async outcome(taskId: string): Promise<CardOutcome> {
       if (running?.taskId === taskId) return running.outcome
       if (running || !journal.get(taskId)?.sentAfter) return known(taskId)
@@ -123,7 +126,7 @@ export function createTasks(options: TasksOptions) {
   }
 }
 
-/** Why a terminal that does not tell of its last task cannot take a new one. */
+/** The reason a new task cannot be sent to a terminal that has not reported on its last one. */
 async function whyNot(terminal: Driver, { task }: CardTaskRequest): Promise<CardOutcome> {
   const answer = await terminal.signOn(task.currency)
   return answer.is === 'ready' ? { is: 'not-done', why: 'busy' } : answer

@@ -13,8 +13,8 @@ import { by, openPanel, trail, untilKnown } from '../../tools/testing/cluster-pa
 import { quietLog } from '../../tools/testing/log'
 import { eventually, promisedMs } from '../../tools/testing/patience'
 
-describe('tasks with the cluster', () => {
-  it('drills: a leader fails, selling pauses for as long as it says, and the node comes back', {
+describe('cluster tasks', () => {
+  it('runs a drill: the leader fails, sales pause for the reported time, and the node returns', {
     timeout: 60_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
@@ -39,7 +39,7 @@ describe('tasks with the cluster', () => {
     await trail.has(open, 'cluster-drill', { node: leader, outcome: 'done', pauseMs })
   })
 
-  it('lets one admin at a time at it in the whole venue, and tells the other who it is', async () => {
+  it('allows only one admin in the venue to run a task at a time, and shows the others who it is', async () => {
     await using cluster = await startCluster({ nodes: 1 })
     using open = openPanel(cluster)
     using other = openPanel(cluster, 'T02', open.connection.namespace)
@@ -54,7 +54,7 @@ describe('tasks with the cluster', () => {
     await eventually(() => expect(open.panel.state().task?.phase).toBe('failed'))
     expect(await other.run({ task: 'compact' })).toMatchObject({ phase: 'done' })
 
-    // A till that dies takes its lease with it.
+    // When a till dies, its lease expires.
     await open.panel.begin(by, waits)
     const { leaseId = '' } = (await other.connection.get(keyspace.task.key('cluster'))) ?? {}
     expect(await other.connection.leases.timeToLive(leaseId)).toBeLessThanOrEqual(15)
@@ -63,7 +63,7 @@ describe('tasks with the cluster', () => {
     open.panel.callOff()
   })
 
-  it('refuses what would stop selling', { timeout: 60_000 }, async () => {
+  it('refuses tasks that would stop sales', { timeout: 60_000 }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
     using open = openPanel(cluster)
     await untilKnown(open, 3)
@@ -74,7 +74,7 @@ describe('tasks with the cluster', () => {
     expect(await open.run({ task: 'start', node: 'node-3' })).toMatchObject({ phase: 'done' })
   })
 
-  it('ends a drill when another node fails, and lets a dead one leave before the others', {
+  it('ends a drill when another node fails, and removes a dead node first', {
     timeout: 90_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
@@ -93,7 +93,7 @@ describe('tasks with the cluster', () => {
     expect((await open.connection.care.members()).map(({ name }) => name)).toEqual(['node-2'])
   })
 
-  it('tells of a change of size only who joined and who left, by name', { timeout: 90_000 }, async () => {
+  it('reports a resize only as the names of the nodes that joined and left', { timeout: 90_000 }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
     using open = openPanel(cluster)
     await untilKnown(open, 3)
@@ -114,7 +114,7 @@ describe('tasks with the cluster', () => {
     ])
   })
 
-  it('defragments one node after another and the leader last, and only when all of them answer', {
+  it('defragments one node at a time, the leader last, and only when all are reachable', {
     timeout: 60_000,
   }, async () => {
     let dataDir = ''
@@ -155,7 +155,7 @@ describe('tasks with the cluster', () => {
       })
   })
 
-  it('takes in a node that somebody starts by the command it says, and lets it go', {
+  it('adds a node started with the suggested command, and removes it again', {
     timeout: 60_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 1 })
@@ -195,7 +195,7 @@ describe('tasks with the cluster', () => {
     }
   })
 
-  it('does not take a leader that was moved on purpose for a slow disk', { timeout: 60_000 }, async () => {
+  it('does not mistake a deliberate leader transfer for a slow disk', { timeout: 60_000 }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
     using open = openPanel(cluster)
     const nodes = () => open.panel.state().nodes

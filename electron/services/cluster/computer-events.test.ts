@@ -30,13 +30,13 @@ const venue = (
 const withCopy = (Foyer: Partial<VenueComputer> = {}) =>
   venue({ Office: {}, Foyer: { role: 'copy', ...Foyer } })
 
-/** The looks are a second apart. */
+/** The samples are one second apart. */
 function story(...looks: Topology[]): string[] {
   const changes = new ComputerChanges()
   return looks.flatMap((look, at) => changes.since(look, at * 1000)).map(one => Object.values(one).join(' '))
 }
 
-it('tells the life of a copy', () => {
+it('reports the life cycle of a standby', () => {
   expect(
     story(
       venue({ Office: {} }),
@@ -62,7 +62,7 @@ it('tells the life of a copy', () => {
   ])
 })
 
-it('tells only the result when votes move', () => {
+it('reports only the final result when voting roles change', () => {
   const three = venue({ Office: {}, Foyer: {}, Bar: {} }, { way: 'three' })
   expect(
     story(
@@ -74,7 +74,7 @@ it('tells only the result when votes move', () => {
   expect(addsToComputers({ is: 'left', node: 'Bar' }, three)).toBe(false)
 })
 
-it('blames nobody for an election, a new name, or a mere till that is off', () => {
+it('reports no fault for an election, a rename, or a client-only till that is off', () => {
   expect(story(withCopy(), withCopy({ node: 'waiting' }), withCopy({ name: 'Bar' }))).toEqual([])
   const till = { role: 'till', keepsData: false } as const
   expect(story(withCopy(till), withCopy({ ...till, isOn: false }), withCopy(till))).toEqual([])

@@ -6,7 +6,7 @@ type ComputerProblem = 'node-silent' | 'drill' | 'node-failed'
 interface KnownComputer {
   name: string
   role: ReturnType<typeof roleIn>
-  /** `since` is unknown for a trouble that began before the first look. */
+  /** `since` is unknown for a problem that began before the first sample. */
   trouble?: { is: ComputerProblem; since?: number } | undefined
 }
 
@@ -15,19 +15,19 @@ function roleIn({ way }: Topology, { role }: VenueComputer) {
 }
 
 function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): ComputerProblem | undefined {
-  // A mere till is switched off and on as people please.
+  // A till that stores no cluster data may be switched on and off freely.
   if (!isOn) return keepsData ? 'node-silent' : undefined
   if (isInDrill) return 'drill'
   return node === 'lost' || node === 'failing' ? 'node-failed' : undefined
 }
 
-/** Writes down what changed from one look at the venue's computers to the next. */
+/** Records the changes between consecutive samples of the venue's computers. */
 export class ComputerChanges {
   #known = new Map<string, KnownComputer>()
 
   /** @param now milliseconds on a monotonic clock */
   since(topology: Topology, now: number): Happened[] {
-    // A new computer has its name only once its till has started.
+    // A new computer has no name until its till has started.
     const computers = topology.computers.filter(({ till }) => till !== undefined)
     if (this.#known.size === 0)
       for (const one of computers) {
@@ -37,7 +37,7 @@ export class ComputerChanges {
     const gone = [...this.#known].filter(([id]) => !computers.some(one => one.id === id))
     for (const [id] of gone) this.#known.delete(id)
     const shutOut = gone.map(([, { name }]): Happened => ({ is: 'shut-out', node: name }))
-    // The others do not talk to such a computer, which is no fault of theirs.
+    // The other computers refuse to talk to a revoked or cloned one, so do not report them as faulty.
     if (topology.stop?.is === 'shut-out' || topology.stop?.is === 'clone') return shutOut
     return [...shutOut, ...computers.flatMap(one => [...this.#changesOf(topology, one, now)])]
   }
@@ -59,7 +59,7 @@ export class ComputerChanges {
       yield { is: was.is === 'node-failed' ? 'mended' : 'node-back', node, ...lasted }
     }
 
-    // Votes move in several steps, and only the result is news.
+    // Voting roles change in several steps, and only the final result is reported.
     const role = roleIn(topology, computer)
     if (role === known.role || !isOn || !topology.canSell || topology.isChanging) return
     known.role = role
@@ -68,8 +68,8 @@ export class ComputerChanges {
 }
 
 /**
- * Whether an event of the nodes adds to those of the computers. A till asks only the nodes with a vote, and one may miss
- * a question during an election, so the nodes do not tell who came, went or fell silent.
+ * Whether a node event adds anything to the computer events. A till polls only the voting nodes, and one may miss a poll
+ * during an election, so node events do not reliably show which joined, left or became unreachable.
  */
 export const addsToComputers = ({ is }: Happened, { way }: Topology): boolean =>
   is === 'leader'

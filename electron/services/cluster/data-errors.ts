@@ -5,7 +5,7 @@ import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contr
 
 type DataErrorCheck = NonNullable<ClusterHealth['dataErrors']>
 
-/** What the latest check has found, unless another till's good backup or a restore came after it. */
+/** The errors found by the latest check, unless superseded by another till's good backup or by a restore. */
 export function dataErrorsIn(
   integrityCheck: Pick<IntegrityCheckResult, 'at' | 'found'> | undefined,
   {

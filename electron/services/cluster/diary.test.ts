@@ -39,7 +39,7 @@ const told = ({ events }: Diary) =>
     [at.slice(11, 16), is, node, lastedMs && `${lastedMs / minute} min`].filter(Boolean).join(' '),
   )
 
-it('tells in the morning what happened in the evening: an end, a node that died, a power cut', async () => {
+it('reports the previous evening’s events in the morning: a shutdown, a dead node, a power cut', async () => {
   const { start, pass, cutPower } = till()
   const evening = start()
   pass(5)
@@ -67,7 +67,7 @@ it('tells in the morning what happened in the evening: an end, a node that died,
   expect(new Set(morning.events.map(({ id }) => id)).size).toBe(7)
 })
 
-it('keeps the last two hundred', async () => {
+it('keeps the last two hundred events', async () => {
   const { start, cutPower } = till()
   const diary = start()
   await cutPower()
@@ -76,7 +76,7 @@ it('keeps the last two hundred', async () => {
   expect(diary.events[0]).toMatchObject({ id: 251, node: 'node-250' })
 })
 
-it('puts a take-over that it learns of later in its place, once over all starts', async () => {
+it('inserts a failover discovered later in date order, only once across restarts', async () => {
   const { start, pass } = till()
   await start().close()
   for (const _ of [1, 2]) {
@@ -94,7 +94,7 @@ it('puts a take-over that it learns of later in its place, once over all starts'
   }
 })
 
-it('says once that a power cut has ended the making of room', async () => {
+it('reports once that a power cut interrupted reclaiming space', async () => {
   const { start, cutPower } = till()
   start().note({ is: 'making-room' })
   await cutPower()
@@ -104,7 +104,7 @@ it('says once that a power cut has ended the making of room', async () => {
   expect(later.events.filter(({ is }) => is === 'room-not-made')).toHaveLength(1)
 })
 
-it('tells a new limit once, also one that came with a start', async () => {
+it('reports a new limit once, even if it took effect at start-up', async () => {
   const { start, cutPower } = till()
   const evening = start()
   evening.noteLimit(4e9)
@@ -115,7 +115,7 @@ it('tells a new limit once, also one that came with a start', async () => {
   expect(morning.events.flatMap(({ is, figure }) => (is === 'new-limit' ? figure : []))).toEqual([16e9, 8e9])
 })
 
-it('tells a full store’s stop once, and how long it lasted over a restart', async () => {
+it('reports an outage caused by a full store once, with its duration across a restart', async () => {
   const { start, pass, cutPower } = till()
   const evening = start()
   evening.noteFull(false, '2026-11-20T22:00:00.000Z')

@@ -3,14 +3,14 @@ import { type Clock, instantOf } from '../../platform/clock'
 import type { Log } from '../../platform/logging/log'
 import type { PersistedValue } from '../../terminal/kept'
 
-/** The diary as it is stored for the next start. */
+/** The diary as persisted between restarts. */
 export interface DiaryRecord {
-  /** The newest first. */
+  /** Newest first. */
   events: readonly ClusterEvent[]
   /** The last time this till was known to be running. */
   aliveAt: string
   isClosed: boolean
-  /** The storage's limit when it was last known. */
+  /** The last known storage limit. */
   quotaBytes?: number | undefined
 }
 
@@ -20,22 +20,22 @@ export interface DiaryOptions {
   log: Log
 }
 
-/** An event without its time and its position in the diary. */
+/** An event without its timestamp or position in the diary. */
 export type Happened = Pick<
   ClusterEvent,
   'is' | 'node' | 'by' | 'closedTill' | 'lastedMs' | 'finding' | 'figure'
 >
 
 const eventsKept = 200
-/** The next start can date a power cut to within this interval. */
+/** After a restart, a power cut can be dated to within this interval. */
 const aliveEveryMs = 60_000
 
-/** What happened to the cluster and to this till, over all its starts. */
+/** A history of cluster and till events that persists across restarts. */
 export class Diary {
   #options: DiaryOptions
   #startedAt: string
   #events: readonly ClusterEvent[] = []
-  /** Writes run one at a time, so that a hanging disk blocks only one. */
+  /** Writes run one at a time, so that a hung disk blocks only one. */
   #saved: Promise<void>
   #quotaBytes: number | undefined
   #stop = () => {}
@@ -51,7 +51,7 @@ export class Diary {
     this.#stayAlive()
   }
 
-  /** The newest first. */
+  /** Newest first. */
   get events(): readonly ClusterEvent[] {
     return this.#events
   }
@@ -61,7 +61,7 @@ export class Diary {
     this.#save()
   }
 
-  /** Puts an event that this till learns of later in its place, unless the diary has it or does not go back so far. */
+  /** Inserts a late-discovered event in date order, unless it is already recorded or predates the diary. */
   noteOnce(event: Happened & { at: string }): void {
     this.#saved = this.#saved.then(() => {
       const place = this.#events.findIndex(({ at }) => at <= event.at)
@@ -71,7 +71,7 @@ export class Diary {
     this.#save()
   }
 
-  /** Notes the storage's limit if it has changed, also since the last start. */
+  /** Records the storage limit if it has changed, including across a restart. */
   noteLimit(quotaBytes: number): void {
     this.#saved = this.#saved.then(() => {
       const before = this.#quotaBytes ?? quotaBytes
@@ -80,7 +80,7 @@ export class Diary {
     })
   }
 
-  /** Notes that the store is full, or has room again, unless the diary says so already. A stop may outlast a start. */
+  /** Records that the store is full or has space again, unless already recorded. An outage may span a restart. */
   noteFull(isFull: boolean, at: string): void {
     this.#saved = this.#saved.then(() => {
       const last = this.#events.find(({ is }) => is === 'store-full' || is === 'store-has-room')
@@ -107,7 +107,7 @@ export class Diary {
     this.#events = this.#events.toSpliced(place, 0, { ...event, id }).slice(0, eventsKept)
   }
 
-  /** Puts the stored events below the events since this start. */
+  /** Appends the stored events after those recorded since start-up. */
   #goOn(before: DiaryRecord | undefined): void {
     const since = [...this.#events].reverse()
     this.#events = before?.events ?? []
@@ -117,7 +117,7 @@ export class Diary {
       ['making-room', 'room-made', 'room-not-made'].includes(is),
     )
     if (before && lastOfRoom?.is === 'making-room') this.#add({ is: 'room-not-made', at: this.#startedAt })
-    // After a power cut, nobody knows to the second how long the till was off.
+    // After a power cut, the exact downtime is unknown.
     const offMs = before?.isClosed
       ? Math.max(0, Date.parse(this.#startedAt) - Date.parse(before.aliveAt))
       : undefined

@@ -12,7 +12,7 @@ const node = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({
 })
 const picture = (nodes: ClusterNode[], quorum: 'there' | 'lost' = 'there') => ({ nodes, quorum })
 
-it('says who leads now, who fell silent, and for how long', () => {
+it('reports the new leader, and which node was unreachable for how long', () => {
   const changes = new Changes()
   const [a, b] = [node('a', { role: 'leader' }), node('b')]
   expect(changes.since(picture([a, b]), 0)).toEqual([])
@@ -27,7 +27,7 @@ it('says who leads now, who fell silent, and for how long', () => {
   ])
 })
 
-it('tells of no short stop and no healed node on a full store, where the diary has the whole stop', () => {
+it('reports no brief outage or node recovery on a full store, since the diary records the whole outage', () => {
   const changes = new Changes()
   const well = [node('a'), node('b')]
   const full = well.map(node => ({ ...node, findings: [{ is: 'full' } as const] }))
@@ -35,7 +35,7 @@ it('tells of no short stop and no healed node on a full store, where the diary h
   expect(looks.flatMap((look, n) => changes.since(look, n * 1_000))).toEqual([])
 })
 
-it('tells a planned pause from a silence', () => {
+it('distinguishes a planned pause from an outage', () => {
   const changes = new Changes()
   changes.since(picture([node('a'), node('b')]), 0)
   const silent = picture([node('a', { answers: false }), node('b', { answers: false })])
@@ -45,7 +45,7 @@ it('tells a planned pause from a silence', () => {
   ])
 })
 
-it('tells each planned pause in one line, however short it is', () => {
+it('reports each planned pause in one line, however short', () => {
   const changes = new Changes()
   const well = picture([node('a'), node('b')])
   const silent = picture([node('a'), node('b', { answers: false })])
@@ -62,7 +62,7 @@ it('tells each planned pause in one line, however short it is', () => {
   ])
 })
 
-it('says what was found wrong once, and when it is over', () => {
+it('reports a problem once, and again when it is resolved', () => {
   const changes = new Changes()
   const slow = (value: number) => node('a', { findings: [{ is: 'slow-disk', value, limit: 500 }] })
   changes.since(picture([node('a')]), 0)
@@ -77,7 +77,7 @@ it('says what was found wrong once, and when it is over', () => {
   ])
 })
 
-it('calls a node well again only when nothing is wrong with it any more', () => {
+it('reports a node as healthy only when all its problems are resolved', () => {
   const changes = new Changes()
   const found = (...kinds: ('slow-disk' | 'little-space')[]) =>
     picture([node('a', { findings: kinds.map(is => ({ is })) })])
@@ -88,7 +88,7 @@ it('calls a node well again only when nothing is wrong with it any more', () => 
   expect(changes.since(found(), 5_000)).toEqual([{ is: 'mended', node: 'a', lastedMs: 4_000 }])
 })
 
-it('says that selling stopped, how long, and who came and went', () => {
+it('reports that sales stopped, for how long, and which nodes joined and left', () => {
   const changes = new Changes()
   changes.since(picture([node('a')]), 0)
   expect(changes.since(picture([node('a')], 'lost'), 1_000)).toEqual([{ is: 'quorum-lost' }])
@@ -99,7 +99,7 @@ it('says that selling stopped, how long, and who came and went', () => {
   ])
 })
 
-it('says whose end took the nodes along', () => {
+it('names the till whose shutdown stopped the nodes', () => {
   const changes = new Changes()
   changes.since(picture([node('a')]), 0)
   expect(changes.since({ ...picture([node('a')], 'lost'), closedTill: 'T01' }, 1_000)).toEqual([
@@ -107,7 +107,7 @@ it('says whose end took the nodes along', () => {
   ])
 })
 
-it('lets a node join and leave once, whether its name or its endpoint is known first', () => {
+it('reports a node joining and leaving once, whether its name or its endpoint is known first', () => {
   const changes = new Changes()
   const endpoint = 'http://127.0.0.1:2381'
   const [listed, asked] = [node('b', { answers: false }), node('b', { endpoint })]
@@ -119,7 +119,7 @@ it('lets a node join and leave once, whether its name or its endpoint is known f
   expect(told([silent, listed], [asked], [])).toEqual(['joined', 'left'])
 })
 
-it('says that a silent node is back, also if it was not asked in between', () => {
+it('reports that an unreachable node is back, even if it was not polled in between', () => {
   const changes = new Changes()
   const endpoint = 'http://a:1'
   changes.since(picture([node('a', { endpoint })]), 0)
@@ -130,7 +130,7 @@ it('says that a silent node is back, also if it was not asked in between', () =>
   ])
 })
 
-it('says how long selling waited for a recovery', () => {
+it('reports how long sales waited for a recovery', () => {
   const changes = new Changes()
   const usual = picture([node('a')])
   changes.since(usual, 0)
@@ -138,7 +138,7 @@ it('says how long selling waited for a recovery', () => {
   expect(changes.since(usual, 91_000)).toEqual([{ is: 'recovery-ended', lastedMs: 90_000 }])
 })
 
-it('says only once that the leader changes often, though each node counts that', () => {
+it('reports frequent leader changes only once, although every node counts them', () => {
   const changes = new Changes()
   changes.since(picture([node('a'), node('b')]), 0)
   const findings = [{ is: 'restless', value: 4 } as const]

@@ -2,25 +2,25 @@ import type { ClusterNode, ClusterFinding } from '#shared/cluster/contract'
 import type { Quorum } from '../../cluster/etcd/health'
 import type { Happened } from './diary'
 
-/** How the cluster was at one look. */
+/** A single sample of the cluster's state. */
 export interface ClusterSnapshot {
   quorum: Quorum
   nodes: readonly ClusterNode[]
   /** The terminal that ran the nodes, if it was closed. */
   closedTill?: string | undefined
-  /** Selling waits for the changes that the cluster has forgotten. */
+  /** Sales are paused until the changes that the cluster lost are recovered. */
   isRecovering?: boolean | undefined
-  /** The node that a task keeps from answering. */
+  /** The node that a task has made temporarily unreachable. */
   pausing?: string | undefined
-  /** That node will not come back. */
+  /** Whether the paused node is being removed for good. */
   isLeaving?: boolean | undefined
 }
 
-/** A node may answer before its name is known, or be listed as a member before the till has its endpoint. */
+/** A node may respond before its name is known, or be listed as a member before the till has its endpoint. */
 const isSame = (one: ClusterNode, other: ClusterNode): boolean =>
   one.endpoint && other.endpoint ? one.endpoint === other.endpoint : one.name === other.name
 
-/** Until a new node has answered, a look can have it twice: at its endpoint, and as a member without one. */
+/** Until a new node responds, a sample may list it twice: once by endpoint, and once as a member without an endpoint. */
 const eachOnce = (nodes: readonly ClusterNode[]) =>
   nodes.filter(node => node.endpoint || !nodes.some(other => other.endpoint && isSame(other, node)))
 
@@ -34,15 +34,15 @@ const monkeyIn = ({ nodes }: ClusterSnapshot): Happened[] =>
     findings.filter(({ is }) => is === 'restless').map(finding => ({ is: 'found', node, finding })),
   )
 
-/** Writes down what changed from one look at the cluster to the next. */
+/** Records the changes between consecutive samples of the cluster. */
 export class Changes {
   #before: ClusterSnapshot | undefined
   #leader: string | undefined
-  /** What was wrong with each node when it last answered. */
+  /** Each node's findings from the last time it responded. */
   #findings = new Map<string, readonly ClusterFinding[]>()
   /** When each condition began, in milliseconds on a monotonic clock. */
   #since = new Map<string, number>()
-  /** The nodes that are silent on purpose. */
+  /** The nodes that are deliberately paused. */
   #paused = new Set<string>()
   #isFull = false
 
@@ -66,14 +66,14 @@ export class Changes {
       ...this.#recovery(before, picture, now),
       ...(monkeyIn(before).length > 0 ? [] : monkeyIn(picture).slice(0, 1)),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
-      // A short pause may fall between two looks, so the task tells of it.
+      // A short pause may fall between two samples, so rely on the task to report it.
       ...(pausing && pausing !== before.pausing && !picture.isLeaving
         ? [{ is: 'node-pauses', node: pausing } as const]
         : []),
       ...picture.nodes.flatMap(node => {
         const own = before.nodes.find(other => isSame(other, node))
         if (!own) return [this.#joined(node)]
-        // Without an endpoint it was not asked, which is no silence.
+        // A node without an endpoint was not polled, which does not make it unreachable.
         const isBack = node.answers && this.#since.has(node.name)
         return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now, pausing) : []
       }),
@@ -88,7 +88,7 @@ export class Changes {
 
   #quorum(before: ClusterSnapshot, after: ClusterSnapshot, now: number): Happened[] {
     const [was, is] = [before.quorum === 'lost', after.quorum === 'lost']
-    // On a full store selling has stopped already, and the nodes' return does not resume it.
+    // On a full store, sales have already stopped and do not resume when the nodes return.
     if (was === is || (this.#isFull && !this.#since.has('quorum'))) return []
     return is
       ? [this.#begun('quorum', now, { is: 'quorum-lost', closedTill: after.closedTill })]
@@ -106,7 +106,7 @@ export class Changes {
       : [this.#over('recovery', now, { is: 'recovery-ended' })]
   }
 
-  /** A new node needs a moment for its first answer. */
+  /** A new node takes a moment to start responding. */
   #joined({ name, answers }: ClusterNode): Happened {
     if (!answers) this.#paused.add(name)
     return { is: 'joined', node: name }
@@ -120,14 +120,14 @@ export class Changes {
     }
     if (!before.answers && after.answers && !this.#paused.has(node))
       happened.push(this.#over(node, now, { is: 'node-back', node }))
-    // A silent node reports no findings. They are compared when it answers again.
+    // An unreachable node reports no findings, so compare them once it responds again.
     if (!after.answers) return happened
     const known = this.#findings.get(node) ?? []
     const own = after.findings.filter(isOwn)
     this.#findings.set(node, own)
     for (const finding of own)
       if (!known.some(({ is }) => is === finding.is)) happened.push({ is: 'found', node, finding })
-    // A node is mended when its last finding is gone.
+    // A node is healthy again when its last finding clears.
     const findings = `${node} findings`
     if (known.length === 0 && own.length > 0) this.#since.set(findings, now)
     if (known.length > 0 && own.length === 0) happened.push(this.#over(findings, now, { is: 'mended', node }))

@@ -1,4 +1,4 @@
-/** How full the fullest node was at some time (milliseconds since the epoch). */
+/** The usage of the fullest node at a point in time (milliseconds since the epoch). */
 export interface Filling {
   at: number
   usedBytes: number
@@ -10,17 +10,17 @@ const dayMs = 24 * hourMs
 const seenAtLeastMs = hourMs
 const keptMs = 7 * dayMs
 const apartMs = hourMs / 4
-/** A smaller fall is ordinary; a larger one means that somebody made room. */
+/** A smaller drop is normal; a larger one means that space was reclaimed. */
 const roomMadeShare = 0.2
 
-/** @returns the fillings to keep, with this one if it is time for another; the same list when nothing changed. */
+/** @returns the samples to keep, including this one if a sample is due; the same list if nothing changed. */
 export function withFilling(before: readonly Filling[], now: Filling): readonly Filling[] {
   const last = before.at(-1)
   if (last && now.at - last.at < apartMs && now.at >= last.at) return before
   return [...before.filter(({ at }) => at > now.at - keptMs && at < now.at), now]
 }
 
-/** The growth per day since room was last made. Unknown during the first hour. */
+/** The daily growth since space was last reclaimed. Unknown during the first hour. */
 export function growthOf(
   kept: readonly Filling[],
   now: Filling,

@@ -11,7 +11,7 @@ const node = (name: string, roundTripMs: number): ClusterNode => ({
   roundTripMs,
 })
 
-it('keeps an hour of each node, a point each ten seconds, and forgets a node that left', () => {
+it('keeps an hour of history per node at ten-second intervals, and drops a node that left', () => {
   const history = new History()
   const noteAt = (now: number, nodes: ClusterNode[]) => history.note(nodes, new Date(now).toISOString(), now)
   for (let now = 0; now <= 2 * 3_600 * second; now += second)

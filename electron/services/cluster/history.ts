@@ -8,7 +8,7 @@ export class History {
   #points = new Map<string, NodePoint[]>()
   #nextAt = Number.NEGATIVE_INFINITY
 
-  /** @param now milliseconds on a clock that never jumps */
+  /** @param now milliseconds on a monotonic clock */
   note(nodes: readonly ClusterNode[], at: string, now: number): void {
     if (now < this.#nextAt) return
     this.#nextAt = now + pointEveryMs

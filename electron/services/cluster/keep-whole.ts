@@ -2,8 +2,8 @@ import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import type { Uses } from '../../terminal/uses'
 
 /**
- * Replaces nodes that lost their data, and cleans up after an interrupted resize of the cluster: when the terminal
- * starts, and whenever a node loses its data.
+ * Replaces nodes that lost their data, and cleans up after an interrupted cluster resize. Runs at start-up and whenever a
+ * node loses its data.
  * @param options.isNeeded whether a node has lost its data
  */
 export function keepWhole(

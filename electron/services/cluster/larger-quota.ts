@@ -16,12 +16,12 @@ const measuredAt = async ({ care }: Connection, endpoint: string) =>
 export const quotaAt = async (connection: Connection, endpoint: string): Promise<number> =>
   (await measuredAt(connection, endpoint)).quotaBytes
 
-/** A node was restarted and answers, but with its old quota. */
+/** A node was restarted and is responding, but still has its old quota. */
 export class NotRaised extends MessageError {}
 
 /**
- * Restarts, one at a time, the nodes whose data takes more than half their quota: a node starts with a quota that fits its
- * data. Nodes that others run are left alone.
+ * Restarts each node whose data exceeds half its quota, one at a time, because a node's quota is sized to its data at
+ * start-up. Externally managed nodes are skipped.
  */
 export function enlargeQuota(options: WorkOptions): ClusterTaskRunner {
   const { connection, health, home } = options
@@ -37,7 +37,7 @@ export function enlargeQuota(options: WorkOptions): ClusterTaskRunner {
     return nodeAgent && computer && (() => nodeAgent.ask('restartNode', computer.id))
   }
 
-  /** The node's status and quota, once it answers with a larger quota than it had before. */
+  /** Waits until the node reports a larger quota than before, and returns its status and quota. */
   async function untilAbove(
     name: string,
     endpoint: string,

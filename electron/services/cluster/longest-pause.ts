@@ -6,8 +6,8 @@ const everyMs = 50
 const leaseTtlSeconds = 5
 
 /**
- * Writes through the whole cluster again and again, as a till does that has sales waiting, until `signal` aborts.
- * @returns the longest time without a confirmation, in milliseconds
+ * Writes to the cluster repeatedly, like a till with pending sales, until `signal` aborts.
+ * @returns the longest time without a successful write, in milliseconds
  */
 export async function longestPause(
   connection: Pick<Connection, 'leases'>,
@@ -16,7 +16,7 @@ export async function longestPause(
   let longestMs = 0
   let confirmedAt = performance.now()
   while (!signal.aborted) {
-    // Granting a lease needs a quorum and its disks, and leaves no key behind.
+    // Granting a lease requires a quorum and a disk write, but leaves no key behind.
     const confirmed = await connection.leases.grant(leaseTtlSeconds).then(
       () => true,
       () => false,

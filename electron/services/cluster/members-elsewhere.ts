@@ -5,11 +5,11 @@ import { expectOthers, nodeNamed } from './seen-nodes'
 import { startCommand } from './start-command'
 import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
 
-/** Somebody has to walk to that computer. */
+/** Long enough for someone to walk to that computer. */
 const startedWithinMs = 30 * 60_000
 
 /**
- * Adds a node that somebody starts on another computer.
+ * Adds a node that is started manually on another computer.
  * @throws Refusal `NODE_EXISTS`
  */
 export async function addMember(

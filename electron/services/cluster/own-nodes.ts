@@ -28,7 +28,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): ClusterT
     expectOthers(health, name)
     return nodesHere()
   }
-  /** Otherwise the next look would find the node silent, and no step that explains it. */
+  /** Otherwise the next poll would show the node as unreachable, with no step to explain why. */
   const onLeft = () => health.refresh()
 
   switch (task.task) {
@@ -45,7 +45,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): ClusterT
       const { name } = nodeNamed(health, task.node)
       return async step => {
         step({ is: 'starting', node: name })
-        // A node that runs but does not answer is hung: stop it first.
+        // A node that is running but unresponsive has hung, so stop it first.
         if (!answers(nodeNamed(health, name))) nodes.stopNode(name)
         await nodes.startNode(name)
         await untilAnswers(health, name)
@@ -73,10 +73,10 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): ClusterT
     case 'replace': {
       const nodes = withoutNeeding(task.node)
       return async step => {
-        // Remove before adding: a fourth member beside a dead one would raise the quorum.
+        // Remove before adding: a fourth member alongside a dead one would raise the quorum.
         await dismissNode(nodes, care, task.node, step)
         await onLeft()
-        // Clear the node's alarm too, or a cluster that had damaged data still refuses writes.
+        // Clear the node's alarm too, or a cluster that had corrupt data will keep refusing writes.
         await care.disarm()
         await joinNode(nodes, care, step)
         return {}

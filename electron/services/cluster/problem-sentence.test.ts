@@ -11,7 +11,7 @@ it.each([
     /This till’s etcd user/,
   ],
   [new Error('The task was cancelled.'), /^The task was cancelled\.$/],
-])('tells an admin of %s what to do', (error, sentence) => {
+])('tells an admin what to do about %s', (error, sentence) => {
   expect(englishOf(problemSentence(error))).toMatch(sentence)
   expect(englishOf(problemSentence(error))).not.toContain('etcdserver')
 })

@@ -9,7 +9,7 @@ export type KeyspaceAnswer = {
   more: boolean
 }
 
-/** Answers a question to the keyspace, at one revision. Hashes of passwords and PINs are never in an answer. */
+/** Runs a keyspace query at a single revision. Password and PIN hashes are never returned. */
 export async function queryKeyspace(
   connection: Connection,
   query: z.output<typeof keyspaceQuery>,

@@ -8,8 +8,8 @@ import { eventually, promisedMs } from '../../tools/testing/patience'
 import { longestPause } from './longest-pause'
 import { saysFull } from './room'
 
-describe('making room', () => {
-  it('doubles the quota of a cluster that is full of data, and writes go on while its nodes restart', {
+describe('reclaiming space', () => {
+  it('doubles the quota of a cluster that is full of data, and writes continue while its nodes restart', {
     timeout: 120_000,
   }, async () => {
     const leastQuotaBytes = 8 * 1024 ** 2
@@ -48,13 +48,13 @@ describe('making room', () => {
     const pause = longestPause(open.connection, over.signal)
     const outcome = await open.run({ task: 'make-room' }).finally(() => over.abort())
     expect(outcome).toMatchObject({ phase: 'done', room: { quotaBytes: Math.min(...(await quotas())) } })
-    // etcd lengthens its file in steps of 16 MiB, so a quota this small may double twice.
+    // etcd grows its file in steps of 16 MiB, so a quota this small may double twice.
     expect(Math.min(...(await quotas()))).toBeGreaterThanOrEqual(2 * larger)
     expect(await pause).toBeLessThan(promisedMs(3_000))
     expect((await open.connection.range('kept:', 'kept;', { countOnly: true })).count).toBe(kept)
   })
 
-  it('waits for a backup, and raises the quota of a node that its defragmentation has silenced', {
+  it('waits for a backup, and raises the quota of a node left unresponsive by its defragmentation', {
     timeout: 60_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 1, leastQuotaBytes: 64 * 1024 ** 2 })
@@ -67,7 +67,7 @@ describe('making room', () => {
     const { defragment } = care
     care.defragment = async endpoint => {
       await defragment(endpoint)
-      // A large database keeps its node silent for this long by itself.
+      // Simulate a large database, which would keep the node unresponsive for this long.
       cluster.nodes[0]?.signal('SIGSTOP')
       await untilKnown(open, 0)
       cluster.nodes[0]?.signal('SIGCONT')
@@ -80,7 +80,7 @@ describe('making room', () => {
     expect(open.panel.state().events.map(({ is }) => is)).toContain('node-pauses')
   })
 
-  it('says that only a larger quota helps where others run the nodes, and shows all of them as full', {
+  it('reports that externally managed nodes need a larger quota, and shows all of them as full', {
     timeout: 60_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 3, leastQuotaBytes: 8 * 1024 ** 2 })
@@ -109,7 +109,7 @@ describe('making room', () => {
     expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'failed' })
   })
 
-  it('frees space in a full store whose quota cannot rise, and says why when none is left', {
+  it('frees space in a full store whose quota cannot be raised, and explains why when none is left', {
     timeout: 60_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 1, fixedQuotaBytes: 8 * 1024 ** 2 })
@@ -136,14 +136,14 @@ describe('making room', () => {
     })
   })
 
-  it('does not call a store full that has little room and still takes writes', async () => {
+  it('does not report a store as full if it is low on space but still accepts writes', async () => {
     await using cluster = await startCluster({ nodes: 1, leastQuotaBytes: 2 * 1024 ** 2 })
     using open = openPanel(cluster)
     await untilKnown(open, 1)
     expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'done' })
   })
 
-  it('gives a full cluster room again, and lets it write that had damaged data once that is replaced', {
+  it('reclaims space in a full cluster, and re-enables writes once a node with corrupt data is replaced', {
     timeout: 60_000,
   }, async () => {
     await using cluster = await startCluster({ nodes: 3 })

@@ -4,10 +4,10 @@ import type { Connection } from '../../cluster/etcd/model'
 import type { Uses } from '../../terminal/uses'
 import { quotaAt } from './larger-quota'
 
-/** A write copies the pages that it changes, so with less room the next ones would raise the alarm again. */
+/** A write copies the pages that it changes, so with less free space the next writes would raise the alarm again. */
 const leastRoomBytes = 2 * 1024 ** 2
 
-/** Asks the nodes themselves, because what the health page has may be some seconds old. */
+/** Queries the nodes directly, because the health page's data may be several seconds old. */
 export async function spaceNow(connection: Connection) {
   const members = (await connection.members()).filter(member => member.answers)
   const quotas = await Promise.all(
@@ -21,7 +21,7 @@ export async function spaceNow(connection: Connection) {
   }
 }
 
-/** Undefined where the nodes do not tell their quota. */
+/** Undefined if the nodes do not report their quota. */
 export const hasRoom = ({
   fileBytes,
   quotaBytes,
@@ -31,7 +31,10 @@ export const hasRoom = ({
 export const saysFull = (nodes: readonly MonitoredNode[]): boolean =>
   nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
 
-/** Lets a full cluster write again if it has room: etcd's alarm outlasts a start with a larger quota. @returns whether it has */
+/**
+ * Re-enables writes on a full cluster if it has space, because etcd's alarm survives a restart with a larger quota.
+ * @returns whether it has space
+ */
 export async function resumeIfRoom(connection: Connection): Promise<boolean> {
   if (!hasRoom(await spaceNow(connection))) return false
   await connection.care.disarm()

@@ -18,7 +18,7 @@ export function nodeNamed(health: HealthWatch, name: string): MonitoredNode {
 }
 
 /**
- * Checks that the other nodes have a quorum without this one. `counted` says whether it stays a member.
+ * Checks that the other nodes have a quorum without this one. `counted` indicates whether it remains a member.
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
 export function expectOthers(health: HealthWatch, name: string, counted: 'still' | 'no-more' = 'still') {
@@ -32,7 +32,7 @@ export function expectOthers(health: HealthWatch, name: string, counted: 'still'
   if (answering < needed) throw new Refusal('QUORUM_AT_RISK', { answering, needed })
 }
 
-/** @throws when the node is still silent after half a minute, and the time that its database needs */
+/** @throws if the node is still unreachable after 30 seconds plus the time needed to index its database */
 export async function untilAnswers(health: HealthWatch, name: string): Promise<void> {
   const sizes = health.nodes.map(({ status }) => (status?.answers && status.dbSizeBytes) || 0)
   const giveUpAt = performance.now() + answersWithinMs + indexingMs(Math.max(0, ...sizes))

@@ -14,7 +14,7 @@ import { History } from './history'
 import { type SpaceOptions, watchSpace } from './space'
 import { createTasks, type TaskOptions, type ClusterTasks } from './tasks'
 
-/** The cluster as an admin sees it: what it means for selling, and how its nodes are. */
+/** The admin's view of the cluster: the health of its nodes, and the effect on sales. */
 export interface ClusterPanel extends ObservableState<ClusterHealth>, Service<'cluster', 'history'> {
   /** @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS` */
   begin: ClusterTasks['begin']
@@ -34,13 +34,13 @@ export interface ClusterPanelOptions
     readonly last: { at: number; ms: number } | undefined
     readonly lately: { medianMs: number; slowMs: number; count: number } | undefined
   }
-  /** At all tills. */
+  /** The number of open baskets across all tills. */
   openBaskets(): number
   /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
-  /** Whether selling waits for the changes that the cluster has forgotten. */
+  /** Whether sales are paused until the changes that the cluster lost are recovered. */
   recovering?: ObservableState<boolean>
-  /** The venue's last restore or take-over: when, at which computer, and by whom. */
+  /** The venue's last restore or failover: when, at which computer, and by whom. */
   lastRestore?(): (Pick<Happened, 'is' | 'node' | 'by'> & { at: string }) | undefined
   backups(): {
     task?: Pick<BackupTask, 'step'> | undefined
@@ -118,7 +118,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 
   const look = (): ClusterHealth => {
     const nodes = health.nodes.map(node => nodeOf(node, health.nodes))
-    // Before the nodes were asked for the first time there is nothing to compare with.
+    // There is nothing to compare with until the nodes have been polled once.
     const at = instantOf(clock)
     if (nodes.length > 0) {
       const isRecovering = options.recovering?.state()
@@ -129,7 +129,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     if (limitBytes) diary.noteLimit(limitBytes)
     const { last, lately } = confirmations
     const { phase, since = at } = options.status?.() ?? {}
-    // A till calls itself selling before its first write.
+    // A till reports the `selling` phase even before its first write, so wait for one.
     if (phase === 'full' || (phase === 'selling' && last)) diary.noteFull(phase === 'full', since)
     const { lastVerified, nextAt, problem, stick } = options.backups()
     return {

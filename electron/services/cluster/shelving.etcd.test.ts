@@ -40,7 +40,7 @@ async function shelveAt(till: TestTerminal): Promise<void> {
   await till.caughtUp()
 }
 
-/** The small venue, in which two seats and three standing places were sold. Its event was a year ago, and is shelved. */
+/** The small venue, with two seats and three standing places sold. Its event was a year ago and is shelved. */
 async function pastInventory(more: (till: TestTerminal) => Promise<unknown> = async () => {}) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
@@ -70,8 +70,8 @@ async function invoiceSeat(till: TestTerminal, slot: number): Promise<string> {
   return orderId
 }
 
-describe('an event that is long over', () => {
-  it('is loaded only when it is opened, and its places never pass for free before', async () => {
+describe('a long-past event', () => {
+  it('is loaded only when opened, and its places never appear available before that', async () => {
     const { start } = await pastInventory()
     await using till = await start()
     expect(inventoryAt(till)?.event?.value.name).toBe('A Recital')
@@ -80,7 +80,7 @@ describe('an event that is long over', () => {
     expect(eventRow(inventoryAt(till))).toMatchObject({ capacity: 220, sold: 5 })
   })
 
-  it('takes a late refund at a till that has not loaded it, and the other tills show it', async () => {
+  it('accepts a late refund at a till that has not loaded it, and the other tills show the refund', async () => {
     const { start, orderId, connection } = await pastInventory()
     await using till = await start()
     await using other = await start('T03')
@@ -91,7 +91,7 @@ describe('an event that is long over', () => {
       await eventually(() => expect([shownAt(one, 0), shownAt(one, 1)]).toEqual(['s', '.']))
   })
 
-  it('has the changes that came while it was being read', async () => {
+  it('includes changes made while it was being loaded', async () => {
     const { connection } = await pastInventory()
     let meanwhile = async () => {}
     const slow: Connection = Object.create(connection, {
@@ -112,7 +112,7 @@ describe('an event that is long over', () => {
     expect(eventRow(inventoryAt({ replica }))).toMatchObject({ sold: 4 })
   })
 
-  it('is still a date of its season’s package', async () => {
+  it('remains part of its season package', async () => {
     const { start } = await pastInventory()
     await using till = await start()
     expect(nightOf(till.replica.state, eventId).seats()).toHaveLength(20)
@@ -127,7 +127,7 @@ describe('an event that is long over', () => {
     expect([...till.replica.state.reservations.keys()]).toEqual([keyspace.order.key(orderId)])
   })
 
-  it('leaves the shelf at once when a reservation comes back into it', async () => {
+  it('is unshelved immediately when one of its reservations is restored', async () => {
     const { start, connection } = await pastInventory()
     await using till = await start()
     const keeping = begun(keepShelf(till))
@@ -156,7 +156,7 @@ describe('an event that is long over', () => {
     ])
   })
 
-  it('is loaded again once a till of 0.10.0 has joined, whose proof would miss it', async () => {
+  it('is loaded again once a 0.10.0 till has joined, since that till’s integrity check would miss it', async () => {
     const { start, connection } = await pastInventory()
     await using till = await start()
     await enrolOlderTill(connection)
@@ -166,7 +166,7 @@ describe('an event that is long over', () => {
   })
 })
 
-it('shelves what is over when a venue that was closed for a year starts again', async () => {
+it('shelves past events when a venue starts again after a year’s closure', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallVenue(cluster.connection(namespace))
@@ -180,11 +180,11 @@ it('shelves what is over when a venue that was closed for a year starts again', 
   const [later, today] = [inAYear, Date.now].map(now => createReplica({ ...till, now }))
   await Promise.all([later, today].map(replica => replica?.ready.finally(replica.close)))
   expect(later?.state.inventories.get(eventId)?.unloaded).toBe(true)
-  // A wrong clock at one till takes no event from the others' lists.
+  // A wrong clock at one till must not remove an event from the other tills' lists.
   expect(today?.events.current.events).toMatchObject([{ eventId, sold: 2 }])
 })
 
-it('starts without reading the customers, and still knows all staff', async () => {
+it('starts without reading the customers, and still loads all staff', async () => {
   const { connection, start } = await pastInventory()
   const person = (username: string, role: 'customer' | 'cashier') =>
     put(
@@ -210,7 +210,7 @@ it('starts without reading the customers, and still knows all staff', async () =
   expect((await connection.get(keyspace.config.shelf.key()))?.value).not.toContain('rui')
 })
 
-describe('a whole till whose event is shelved', () => {
+describe('a complete till with a shelved event', () => {
   const admin = { username: 'ines', password: 'lighthouse-7' }
 
   async function tillOf({ cluster, namespace }: Awaited<ReturnType<typeof pastInventory>>) {
@@ -222,7 +222,7 @@ describe('a whole till whose event is shelved', () => {
     return { ...running, page }
   }
 
-  /** The first answer of a procedure, or its refusal. */
+  /** A procedure's first response, or its refusal. */
   async function answerOf(page: TerminalClient, path: string, input: unknown): Promise<unknown> {
     const [domain = '', name = ''] = path.split('.')
     const routes = page as unknown as Record<string, Record<string, (input: unknown) => Promise<unknown>>>
@@ -233,7 +233,7 @@ describe('a whole till whose event is shelved', () => {
     return undefined
   }
 
-  it('answers every question that does not name the event without an error', {
+  it('answers every request that does not name the event without an error', {
     timeout: 60_000,
   }, async () => {
     const venue = await pastInventory()
@@ -265,7 +265,7 @@ describe('a whole till whose event is shelved', () => {
     expect(await answerOf(till.page, path, input)).toMatchObject(shown)
   })
 
-  it('gives programs its places, by a call and by a socket', async () => {
+  it('serves its places to API clients, by request and by socket', async () => {
     const venue = await pastInventory()
     for (const way of ['call', 'socket']) {
       await using till = await tillOf(venue)
@@ -278,7 +278,7 @@ describe('a whole till whose event is shelved', () => {
     }
   })
 
-  it('passes the proof, unless a reservation is hidden on the shelf', async () => {
+  it('passes the integrity check, unless shelving hides a reservation', async () => {
     async function foundIn(venue: Awaited<ReturnType<typeof pastInventory>>) {
       await using _till = await tillOf(venue)
       return (await prove(venue.connection, log, () => {})).found

@@ -8,14 +8,14 @@ import type { Uses } from '../../terminal/uses'
 import { slowestClockMs } from '../../terminal/venue-clock'
 
 const dayMs = 86_400_000
-/** An event is shelved so long after its end. The search for a seat looks back half as far. */
+/** An event is shelved this long after it ends. The seat search looks back half as far. */
 export const shelvedAfterMs = 60 * dayMs
-/** So many users may be written before the shelf names the staff anew. */
+/** The number of user records that may be written before the shelf's staff list is refreshed. */
 export const usersUnshelved = 500
 
 const { config, claim, user } = keyspace
 
-/** The loaded events in which something waits for a till: a hold, a reservation, or a block that ends or comes back. */
+/** The loaded events with pending work for a till: a hold, a reservation, or a block that is due to expire or be reinstated. */
 function eventsAtWork({ inventories, timedBlocks, returning }: ReplicaState): Set<string> {
   const hasOpenPlaces = ({ unloaded, areas }: EventInventory) =>
     !unloaded && [...areas.values()].some(({ claims: { counts } }) => counts.held + counts.reserved > 0)
@@ -25,7 +25,7 @@ function eventsAtWork({ inventories, timedBlocks, returning }: ReplicaState): Se
   ])
 }
 
-/** The shelf that fits what a till has now. */
+/** Computes the shelf from a till's current state. */
 function shelfFor(state: ReplicaState, nowMs: number) {
   const before = new Date(nowMs - shelvedAfterMs).toISOString()
   const unreadable = [...state.unreadable.keys()].flatMap(key => user.parts(key) ?? [])
@@ -53,9 +53,9 @@ function shelvedEvents({ inventories }: ReplicaState, shelf: ArchiveBoundary | u
 }
 
 /**
- * Brings `config:shelf` up to date, if that changes what a start reads. Any till may, and one succeeds. A till of 0.10.0
- * would not keep the shelf right, so a venue with one has none.
- * @returns false if it must be tried again, because the replica was behind
+ * Updates `config:shelf` if that changes what is read at start-up. Any till may try, and only one succeeds. A 0.10.0 till
+ * would not maintain the shelf, so a venue with such a till has none.
+ * @returns false if the replica was stale and the call must be retried
  */
 export async function shelve(
   { connection, replica }: Uses<'connection' | 'replica'>,
@@ -80,12 +80,12 @@ export async function shelve(
   const nowMs = slowestClockMs(state.presences, clockMs)
   const next = shelfFor(state, nowMs)
   const isSame = isDeepStrictEqual(shelvedEvents(state, shelf, nowMs), shelvedEvents(state, next, nowMs))
-  // The name of somebody who was erased must not stay here.
+  // The username of an erased person must not remain here.
   const hasLeft = shelf?.users.usernames.some(name => !next.users.usernames.includes(name))
   return (isSame && !users.more && !hasLeft) || write(put(key, config.shelf.encode(next)))
 }
 
-/** Looks soon after the start, then each hour, and at once if something in a shelved event has come to wait for a till. */
+/** Runs shortly after start-up, then hourly, and immediately when a shelved event gets pending work. */
 export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'log'>): BackgroundJob {
   const { replica, clock } = options
   const keeping = backgroundJob(options, {
@@ -100,7 +100,7 @@ export function keepShelf(options: Uses<'connection' | 'replica' | 'clock' | 'lo
       if (!shelf) return
       if (kinds.has(keyspace.terminal.name) && !reaches(state, formatVersions.changes)) return keeping.soon()
       const isShelved = shelvedBy(shelf, clock.now())
-      // Another till may have moved the shelf past an event that has a new reservation.
+      // Another till may have shelved an event that has a new reservation.
       const concerned = kinds.has(config.shelf.name) ? eventsAtWork(state) : events
       const shelved = [...concerned].filter(eventId =>
         isShelved(state.inventories.get(eventId)?.event?.value),

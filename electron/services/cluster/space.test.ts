@@ -4,7 +4,7 @@ import { keptInMemory } from '../../tools/testing/kept'
 import { quietLog as log } from '../../tools/testing/log'
 import { watchSpace } from './space'
 
-it('keeps to the smallest quota while its node is silent', () => {
+it('still uses the smallest quota while its node is unreachable', () => {
   const spaceOf = watchSpace({ dataDir: undefined, fillings: keptInMemory(), clock, log })
   const silent = { name: 'a', answers: false, votes: true, findings: [] }
   const small = { ...silent, answers: true, dbInUseBytes: 60, quotaBytes: 100 }
@@ -13,7 +13,7 @@ it('keeps to the smallest quota while its node is silent', () => {
   expect(looks.map(node => spaceOf([node, large]).space.quotaBytes)).toEqual([100, 100, 200])
 })
 
-it('leaves out the quota of an own node that is down, if its next start raises it', () => {
+it('ignores the quota of a managed node that is down, if a restart will raise it', () => {
   const quotaAfterStop = (dbInUseBytes: number) => {
     const spaceOf = watchSpace({
       dataDir: undefined,
@@ -34,7 +34,7 @@ it('leaves out the quota of an own node that is down, if its next start raises i
 it.each([
   ['for a larger quota', 'a', [100, 100, 100, 200]],
   ['by hand', undefined, [100, 200, 200, 200]],
-])('never lets the limit fall back while a node restarts %s', (_, pausing, limits) => {
+])('never lets the limit drop while a node restarts %s', (_, pausing, limits) => {
   const spaceOf = watchSpace({ dataDir: undefined, growsAtStart: true, fillings: keptInMemory(), clock, log })
   const silent = { name: 'a', answers: false, votes: true, findings: [] }
   const back = { ...silent, answers: true, dbInUseBytes: 99 }

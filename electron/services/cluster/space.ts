@@ -11,23 +11,23 @@ const lookAtDiskEveryMs = 10_000
 export interface SpaceOptions {
   /** Where this application's nodes store their data; undefined if it does not run the nodes. */
   dataDir: string | undefined
-  /** The application starts the nodes, so one that is down and has outgrown its quota comes back with a larger one. */
+  /** The application starts the nodes, so a stopped node that has outgrown its quota restarts with a larger one. */
   growsAtStart?: boolean
-  /** How full the cluster was before this start. */
+  /** Usage samples from before this start-up. */
   fillings: PersistedValue<readonly Filling[]>
   clock: Clock
   log: Log
 }
 
 interface Space extends Pick<ClusterHealth, 'space' | 'diskFreeBytes'> {
-  /** The smallest quota, once every node that answers has told its own. */
+  /** The smallest quota, once every reachable node has reported its own. */
   limitBytes?: number | undefined
 }
 
-/** How much room the cluster has, and how fast it fills up. */
+/** Tracks how much space the cluster has, and how fast it is filling up. */
 export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: SpaceOptions) {
   let kept: readonly Filling[] | undefined
-  /** A node that is silent for a moment keeps its quota, which may be the smallest. */
+  /** Remember the quota of a briefly unreachable node, because it may be the smallest. */
   const quotas = new Map<string, number>()
   let diskFreeBytes: number | undefined
   let nextLookAt = Number.NEGATIVE_INFINITY
@@ -60,7 +60,7 @@ export function watchSpace({ dataDir, growsAtStart, fillings, clock, log }: Spac
     })
   }
 
-  /** @param pausing the node that a task has silenced. It keeps its quota until it tells another. */
+  /** @param pausing the node that a task has paused. Its last quota applies until it reports a new one. */
   return (nodes: readonly ClusterNode[], pausing?: string): Space => {
     void lookAtDisk()
     const usedBytes = Math.max(0, ...nodes.map(node => node.dbInUseBytes ?? 0))

@@ -13,13 +13,13 @@ it.each([
   [['node-1', 'node-2'], 'node-3'],
   [['node-1', 'node-3'], 'node-2'],
   [['node-2', 'foyer'], 'node-1'],
-])('beside %j calls a new member %s, as no other one', (names, name) => {
+])('with existing members %j, gives a new member the unique name %s', (names, name) => {
   const command = startCommand('http://bar:2380', names.map(memberNamed))
   expect(command).toContain(`--name ${name} --data-dir ${name}.etcd`)
   expect(command).toContain(`,${name}=http://bar:2380`)
 })
 
-it('gives it the quota of the others, and certificates where the nodes speak encrypted', () => {
+it('gives it the same quota as the other nodes, and certificates if they use TLS', () => {
   expect(startCommand('http://bar:2380', [memberNamed('node-1')], 4e9)).toMatch(
     /--quota-backend-bytes 4000000000$/,
   )

@@ -18,11 +18,11 @@ export interface TaskOptions extends WorkOptions, RecordsLater {
 
 export interface ClusterTasks {
   /**
-   * Begins a task; `onChange` receives its progress.
+   * Starts a task; `onChange` receives its progress.
    * @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
    */
   begin(by: Pick<SessionUser, 'username'>, task: ClusterTask): Promise<void>
-  /** Ends the wait for a node that somebody was to start. */
+  /** Stops waiting for a node to be started manually. */
   callOff(): void
   /**
    * Replaces nodes that lost their data, and cleans up after a resize that the application's exit interrupted. Does
@@ -45,7 +45,7 @@ export function createTasks(options: TaskOptions): ClusterTasks {
       subject: keyspace.terminal.key(terminalId),
       detail: {
         ...task,
-        // A full store takes the record only later.
+        // Include the task's own time, because a full store delays the audit record.
         since,
         outcome: phase,
         ...(pauseMs !== undefined && { pauseMs }),

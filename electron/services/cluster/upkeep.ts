@@ -14,10 +14,10 @@ import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500
-/** A till tries its next write within this time. */
+/** A till attempts its next write within this time. */
 const writesWithinMs = 5_000
 
-/** The application's own nodes get a larger quota, unless one was silent at its turn. */
+/** The application's own nodes get a larger quota, unless one was unreachable when its turn came. */
 const whyStillFull: Record<RunBy, () => Message> = {
   'this-till': coded.cluster.notAllRaised,
   computers: coded.cluster.notAllRaised,
@@ -32,14 +32,14 @@ type Upkeep = TaskOf<(typeof names)[number]>
 export const isUpkeep = (task: ClusterTask): task is Upkeep => names.some(name => name === task.task)
 
 /**
- * What any cluster needs now and then, whoever runs its nodes.
+ * Routine maintenance for any cluster, regardless of who runs its nodes.
  * @throws Refusal `NODE_SILENT`, `NOT_FOUND`
  */
 export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
   const { connection, health } = options
   const { care } = connection
 
-  /** A node that is sending a backup stays silent from the start of its defragmentation until the backup is written. */
+  /** If a node is defragmented while it is sending a backup, it stays unresponsive until the backup is written. */
   async function afterBackup(step: Parameters<ClusterTaskRunner>[0]): Promise<void> {
     const isSaving = () => options.backups?.().task?.step === 'saving'
     if (isSaving()) step({ is: 'backing-up' })
@@ -63,7 +63,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
       await afterBackup(step)
       step({ is: 'defragmenting', node: node.name })
       await care.defragment(node.endpoint)
-      // The next work takes only the nodes that are known to answer.
+      // The next step only includes nodes that are known to be reachable.
       await health.refresh()
       await untilAnswers(health, node.name)
     }
@@ -91,7 +91,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
         const enlarge = enlargeQuota(options)
         let after: typeof before | undefined
         let notRaised: NotRaised | undefined
-        // A stopped venue must not wait minutes for the other works, if a restart of some seconds is enough.
+        // Sales have stopped, so try a restart of a few seconds before the other steps, which can take minutes.
         if (saysFull(health.nodes) && hasRoom(before) === false)
           try {
             after = await spaceAfter(enlarge)
@@ -104,7 +104,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
         if (hasRoom(after) === false) throw notRaised ?? new MessageError(whyStillFull[options.home.runBy]())
         await disarm(step, calledOff)
         await health.refresh()
-        // Otherwise the page would say "finished" beside "full".
+        // Otherwise the page would show "finished" next to "full".
         const giveUpAt = performance.now() + writesWithinMs
         while (options.status?.().phase === 'full' && performance.now() < giveUpAt) await pause(50)
         const { fileBytes, usedBytes, quotaBytes } = after
@@ -135,7 +135,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
   }
 }
 
-/** Waits until all nodes have deleted the compacted revisions. Only the node that was asked has done so already. */
+/** Waits until all nodes have deleted the compacted revisions. So far, only the node that received the request has done so. */
 async function untilDeleted(connection: Pick<Connection, 'members'>): Promise<void> {
   const usedBytes = async () =>
     (await connection.members()).map(member => (member.answers && member.dbInUseBytes) || 0)
@@ -143,15 +143,15 @@ async function untilDeleted(connection: Pick<Connection, 'members'>): Promise<vo
   for (;;) {
     await pause(deletesWithinMs)
     const now = await usedBytes()
-    // While tills sell, what is in use grows a little all the time.
+    // While tills are selling, usage grows slightly all the time.
     if (!now.some((bytes, index) => bytes < 0.99 * (before[index] ?? 0))) return
     before = now
   }
 }
 
 /**
- * Requires all nodes to answer. A node is silent while it is defragmented, and a second silent node could stop selling.
- * A full cluster is exempt, because selling has already stopped.
+ * Requires all nodes to be reachable. A node is unresponsive during defragmentation, and losing a second node could stop
+ * sales. A full cluster is exempt, because sales have already stopped.
  */
 function expectAll({ nodes }: HealthWatch): void {
   const silent = nodes.find(({ status }) => status?.answers === false)

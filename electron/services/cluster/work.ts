@@ -11,14 +11,14 @@ export interface WorkOptions {
   health: HealthWatch
   home: Pick<Home, 'runBy' | 'nodeAgent'> & { readonly nodes?: LocalCluster | undefined }
   backups?(): { task?: Pick<BackupTask, 'step'> | undefined }
-  /** Whether this till sells, as its screens say. */
+  /** Whether this till can sell, as shown on its screens. */
   status?(): Pick<TerminalStatus, 'phase' | 'since'>
   /** How long a node is down in a drill. */
   drillMs?: number
 }
 
 /**
- * Carries out a task and reports each step. `calledOff` ends a wait for a person.
+ * Runs a task and reports each step. `calledOff` aborts any wait for manual action.
  * @returns the task's measurements, if any
  */
 export type ClusterTaskRunner = (

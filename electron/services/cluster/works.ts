@@ -12,7 +12,7 @@ import type { ClusterTaskRunner, WorkOptions } from './work'
 export async function workOf(task: ClusterTask, options: WorkOptions): Promise<ClusterTaskRunner> {
   if (isUpkeep(task)) return upkeep(task, options)
   const { runBy } = options.home
-  // The inviting till, or the node agents, have the list of these nodes.
+  // The list of these nodes is managed by the inviting till or the node agents.
   if (runBy === 'inviting-till' || runBy === 'computers') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
   switch (task.task) {
     case 'add-member':

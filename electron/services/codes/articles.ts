@@ -6,7 +6,7 @@ import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../data/keyspace'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 
-/** The venue's list of articles. An order keeps what it was sold at, so a change alters no sale. */
+/** The venue's merchandise list. An order stores the price at the time of sale, so edits do not affect past sales. */
 export function createArticles(options: EditOptions): Service<'codes', 'setArticle' | 'removeArticle'> {
   const kind = keyspace.config.articles
   const list = { kind, key: kind.key() }
@@ -30,7 +30,7 @@ export function createArticles(options: EditOptions): Service<'codes', 'setArtic
   }
 }
 
-/** A changed article keeps its place, and so its key at the counter. */
+/** An edited item keeps its position, and therefore its shortcut key at the counter. */
 function withArticle(articles: readonly MerchandiseItem[], article: MerchandiseItem): MerchandiseItem[] {
   const at = articles.findIndex(({ articleId }) => articleId === article.articleId)
   if (at >= 0) return articles.with(at, article)

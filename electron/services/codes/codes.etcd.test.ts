@@ -16,7 +16,7 @@ let codes: Codes
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }
 const isSigned = () => false
 const half = { name: 'Half', discount: { kind: 'percentage' as const, basisPoints: 5_000 } }
-/** A voucher that is made, or changed from what was `seen` of it. */
+/** A request to create a voucher, or to edit one starting from the `seen` settings. */
 const said = (code: string, wanted: VoucherSettings, seen?: VoucherSettings) => ({
   operationId: newId(),
   code,
@@ -35,7 +35,7 @@ beforeEach(() => {
   codes = createCodes({ connection, auditLog, isSigned })
 })
 
-it('issues a gift card once, and writes down who did', async () => {
+it('issues a gift card once, and records who issued it', async () => {
   const gift = { operationId: newId(), code: 'G1', amountMinor: 50_00, currency: 'EUR' }
   await codes.issueGift(manager, gift)
   await expect(
@@ -52,10 +52,10 @@ it('issues a gift card once, and writes down who did', async () => {
   expect(record && keyspace.audit.read(record)).toMatchObject({ actor: 'mira', action: 'gift-issued' })
 })
 
-it('issues one card, and sets a voucher once, however often the same step is asked for', async () => {
+it('issues one card and saves a voucher once, however often the step is retried', async () => {
   const gift = { operationId: newId(), code: 'G2', amountMinor: 50_00, currency: 'EUR' }
   await Promise.all([codes.issueGift(manager, gift), codes.issueGift(manager, gift)])
-  // At another till, after the answer of this one was lost.
+  // Retry at another till, as if this till's response had been lost.
   const auditLog = createAuditLog({ connection, terminalId: 'T02', clock: systemClock })
   const other = createCodes({ connection, auditLog, isSigned })
   expect(await other.issueGift(manager, gift)).toMatchObject({ code: 'G2', balanceMinor: 50_00 })
@@ -68,7 +68,7 @@ it('issues one card, and sets a voucher once, however often the same step is ask
   expect(ofG2).toHaveLength(1)
 })
 
-it('changes a voucher and keeps how often it was used', async () => {
+it('keeps a voucher’s usage count when it is edited', async () => {
   const seen = { ...half, maxUses: 3 }
   await codes.setVoucher(manager, said('HALF', seen))
   const key = keyspace.voucher.key('HALF')
@@ -84,7 +84,7 @@ it('changes a voucher and keeps how often it was used', async () => {
   expect(after?.maxUses).toBeUndefined()
 })
 
-it('keeps what two managers change of one voucher at once, and refuses the second of the same field', async () => {
+it('merges two managers’ concurrent voucher edits, and refuses the second edit to the same field', async () => {
   await codes.setVoucher(manager, said('HALF', half))
   await codes.setVoucher(manager, said('HALF', { ...half, maxUses: 20 }, half))
   const until = '2031-05-01T12:00:00.000Z'
@@ -95,11 +95,11 @@ it('keeps what two managers change of one voucher at once, and refuses the secon
   expect(await listedVoucher('HALF')).toMatchObject({ maxUses: 20, until })
 })
 
-it('says so when there is no such card', async () => {
+it('reports an unknown card', async () => {
   await expect(codes.gift({ code: 'nope' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
-it('makes no new voucher under the code of another one', async () => {
+it('refuses a new voucher with an existing code', async () => {
   const made = said('NEW', half)
   await codes.setVoucher(manager, made)
   expect(await codes.setVoucher(manager, made)).toMatchObject({ code: 'NEW', uses: 0 })
@@ -108,7 +108,7 @@ it('makes no new voucher under the code of another one', async () => {
   expect(await listedVoucher('NEW')).toMatchObject({ name: 'Half' })
 })
 
-it('lists the codes of each kind in parts, without those that cannot be read', async () => {
+it('lists the codes of each kind in pages, skipping unreadable ones', async () => {
   for (const code of ['B-2', 'A-1', 'A-3', 'A-2', 'A.9'])
     await codes.issueGift(manager, { operationId: newId(), code, amountMinor: 10_00, currency: 'EUR' })
   await codes.setVoucher(manager, said('HALF', half))
@@ -126,7 +126,7 @@ it('lists the codes of each kind in parts, without those that cannot be read', a
   })
 })
 
-it('finds a code in any capitals, and issues none that differs in nothing else', async () => {
+it('finds a code case-insensitively, and refuses to issue one that differs only in case', async () => {
   const issue = (code: string) =>
     codes.issueGift(manager, { operationId: newId(), code, amountMinor: 50_00, currency: 'EUR' })
   await issue('GS-2025-00417')

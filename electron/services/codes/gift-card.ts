@@ -2,13 +2,13 @@ import type { keyspace } from '../../data/keyspace'
 
 export type StoredGift = ReturnType<typeof keyspace.gift.read>
 
-/** Whether a card was cancelled before anything was paid with it. */
+/** Whether a card was cancelled without ever being used. */
 export const isBlank = (gift: StoredGift, currency: string): boolean =>
   gift.state === 'cancelled' &&
   gift.issuedMinor === 0 &&
   gift.balanceMinor === 0 &&
   gift.currency === currency
 
-/** Whether its code may be sold or issued again. One that an old system has blocked may be in a stranger's hands. */
+/** Whether the card's code may be sold or issued again. A card blocked by a previous system may be in a stranger's hands. */
 export const isReusable = (gift: StoredGift, currency: string): boolean =>
   isBlank(gift, currency) && !gift.brought

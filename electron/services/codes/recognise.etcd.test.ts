@@ -3,14 +3,14 @@ import { newId } from '#shared/base/ids'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import { jobIs, sellSeats, startPrintingTill, until } from '../../tools/testing/printing-till'
 
-it('knows the right reading of a scan, though the wrong one looks as good', async () => {
+it('picks the correct reading of a scan, even when the wrong one looks equally valid', async () => {
   await using till = await startPrintingTill()
   const { page, printer } = till
   const known = async (...readings: string[]) => (await page.codes.recognise({ readings })).known
   await sellSeats(page, 3)
   await until(page, jobIs('printed'))
   const ticket = printer.sheets[0]?.code ?? ''
-  // The eighth character is the end of the seat's slot: the same order, another seat.
+  // The eighth character ends the slot number, so this is the same order with a different seat.
   const misread = `${ticket.slice(0, 7)}Z${ticket.slice(8)}`
   expect(scannedTicket(misread)?.orderId).toBe(scannedTicket(ticket)?.orderId)
   expect(await known(misread, ticket)).toEqual({ kind: 'ticket', reading: ticket, code: ticket })

@@ -7,9 +7,9 @@ import { storedCode } from './stored-code'
 
 export interface RecogniseOptions {
   connection: Connection
-  /** Whether a text is a ticket's code, exactly as one of the venue's terminals signed it. */
+  /** Whether the text is a ticket code, exactly as signed by one of the venue's terminals. */
   isSigned(text: string): boolean
-  /** Whether a restore has locked a code. The cluster may lack its card. */
+  /** Whether a restore has locked a code. The card itself may be missing from the cluster. */
   isLocked?(kind: 'gift' | 'voucher', code: string): boolean
 }
 

@@ -12,8 +12,8 @@ import { type RecogniseOptions, recognise } from './recognise'
 import { allCodes, type CodeKind, storedCode } from './stored-code'
 
 /**
- * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is
- * the same step, and answers with the current record.
+ * Management of vouchers and gift cards; the selling service redeems them. A step retried with the same `operationId` is
+ * idempotent and returns the current record.
  */
 export type Codes = Service<'codes'>
 
@@ -89,7 +89,7 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
         const gift = found(stored, 'gift card', code)
         if (gift.state === 'cancelled') return { value: gift }
         if (gift.orderId) throw new Refusal('GIFT_IS_SOLD', { code })
-        // What refunds have added to the card stays the customer's.
+        // The customer keeps any credit that refunds have added to the card.
         const amountMinor = Math.min(gift.balanceMinor, gift.issuedMinor)
         const left = {
           balanceMinor: gift.balanceMinor - amountMinor,
@@ -130,8 +130,8 @@ function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettin
 }
 
 /**
- * @returns the compare that no code was made since.
- * @throws Refusal `CODE_TAKEN` where one differs only in capitals or hyphens
+ * @returns a comparison that fails if any code has been created since.
+ * @throws Refusal `CODE_TAKEN` if an existing code differs only in case or hyphens
  */
 async function unused(connection: Connection, kind: CodeKind, wanted: string): Promise<Compare[]> {
   const { codes, revision } = await allCodes(connection, kind)

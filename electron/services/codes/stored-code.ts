@@ -4,7 +4,7 @@ import type { Aggregate } from '../../data/keyspace'
 
 export type CodeKind = Pick<Aggregate<never, readonly [string]>, 'key' | 'prefix' | 'parts'>
 
-/** Every code of a kind in the order of the keys, and the revision at which that is so. */
+/** All codes of one kind in key order, and the revision at which they were read. */
 export async function allCodes(connection: Connection, kind: CodeKind) {
   const all = { codes: [] as string[], revision: 0 }
   for await (const { kvs, revision } of connection.pages(kind.prefix(), { keysOnly: true })) {
@@ -15,9 +15,9 @@ export async function allCodes(connection: Connection, kind: CodeKind) {
 }
 
 /**
- * A voucher's or a gift card's code as it is stored, whatever capitals, spaces and hyphens were typed. Earlier releases
- * issued codes that differ in nothing else: of those only the exact one is found.
- * @returns `typed` where none is found
+ * Finds the stored form of a voucher or gift card code, ignoring case, spaces and hyphens. Earlier releases issued codes
+ * that differ only in these; such codes need an exact match.
+ * @returns `typed` if no code is found
  */
 export async function storedCode(connection: Connection, kind: CodeKind, typed: string): Promise<string> {
   if (await connection.get(kind.key(typed))) return typed

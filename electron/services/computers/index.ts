@@ -7,7 +7,7 @@ import type { InvitationService } from '../tills'
 import { rememberingManagers } from './managers'
 import { createComputers } from './service'
 
-/** The rest of this folder also works while no cluster answers, so the application opens it before any capability. */
+/** The rest of this folder must work while the cluster is unreachable, so the application starts it before any capability. */
 export const computersCapability = capability({
   start: (terminal: Terminal & { computer: Computer; invitations: InvitationService }) => ({
     computers: createComputers(terminal, terminal.computer.home),

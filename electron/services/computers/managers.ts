@@ -29,7 +29,10 @@ export function rememberingManagers({ connection, replica }: Uses<'connection' |
   }
 }
 
-/** Checks a password without a cluster. A till that knows no manager takes any, or nobody could ever mend it. */
+/**
+ * Checks a password without a cluster. A till with no saved managers accepts any password; otherwise it could never be
+ * repaired.
+ */
 export function checkingManagers(kept: Managers, clock: Clock) {
   const pauses = createSignInPauses(clock)
   return async ({ username, password }: { username: string; password: string }): Promise<void> => {

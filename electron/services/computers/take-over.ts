@@ -3,8 +3,8 @@ import { type Clock, instantOf } from '../../platform/clock'
 import { restoredStep } from '../backups'
 
 /**
- * Makes this computer the main one. For the tills it is a restore: their journals bring back what its node lacked.
- * @param seen the highest revision that this till knows
+ * Makes this computer the primary. The tills treat this as a restore, and replay any missing changes from their journals.
+ * @param seen the highest revision that this till has seen
  * @throws Refusal `COMPUTERS_REFUSED`
  */
 export async function takeOver(

@@ -6,35 +6,35 @@ import type { ReplicaState } from '../../data/replica'
 
 export type ReplicaTills = Pick<ReplicaState, 'terminals' | 'presences'>
 
-/** What a till knows about its venue without a node agent. */
+/** The venue information available to a till without a node agent. */
 export interface ComputerContext {
   runBy: RunBy
   canSell: boolean
-  /** No node answers. */
+  /** No node is reachable. */
   isSilent: boolean
   /** The network name of the computer that invited this one. */
   inviter?: string | undefined
-  /** The ids of this till, and of the one that runs the nodes. */
+  /** The ids of this till and of the till that runs the nodes. */
   own?: string | undefined
   first?: string | undefined
-  /** This computer's address in the network of another one. */
+  /** This computer's address on the same network as `other`. */
   addressNear?(other: string | undefined): string
 }
 
-/** @param shared what this computer's node agent says, if it has one */
+/** @param shared the topology reported by this computer's node agent, if it has one */
 export function topologyOf(
   shared: Topology | undefined,
   tills: ReplicaTills | undefined,
   at: ComputerContext,
 ): Topology {
   if (shared) {
-    // A till of this release that the node agent does not list was shut out, and its sign of life is about to end.
+    // If the node agent does not list a till of this release, its access was revoked and its presence is about to expire.
     const isApart = ({ id, isOn }: VenueComputer) =>
       isOn &&
       (tills?.presences.get(id)?.level ?? 0) < formatVersions.changes &&
       !shared.computers.some(({ till }) => till === id)
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
-    // The node agent knows only where it has heard the others.
+    // The node agent only knows the other computers' addresses, not its own.
     const address = at.addressNear?.(shared.computers.find(other => other.address)?.address)
     const kept = shared.computers.map(computer => (computer.isThis ? { ...computer, address } : computer))
     return {
@@ -66,11 +66,11 @@ function tillsOf(
   at: ComputerContext,
   first: string | undefined,
 ): VenueComputer[] {
-  // A till without a journal was given up, or is only a part of the demo's past.
+  // A till without a journal has been retired, or exists only in the demo's history.
   const counters = [...terminals.values()].filter(
     ({ terminalId, hostedBy, comparedWith }) => !hostedBy && (comparedWith || presences.has(terminalId)),
   )
-  // Without a node, the last signs of life say nothing about now.
+  // If no node is reachable, the last known presences are stale.
   const isOn = (till: string) => till === at.own || (!at.isSilent && presences.has(till))
   const others = counters.map(({ terminalId }) => terminalId).filter(till => till !== first && isOn(till))
   return counters

@@ -21,16 +21,16 @@ import {
   writeRecords,
 } from './records'
 
-/** How customers come to be, and how they sign in. */
+/** Customer account creation and sign-in. */
 export interface CustomerAccounts extends Service<'customers', 'create'> {
   /**
-   * The username of the customer who has a guest's address; their record is not changed. If nobody has it, a customer
-   * is made under `guest.username`. An account that has not confirmed the address is never taken.
+   * The username of the customer with this email address; their record is not changed. If there is none, creates a
+   * customer as `guest.username`. Never matches an account that has not confirmed the address.
    */
   forGuest(by: Actor, guest: NewCustomer & { email: string }): Promise<string>
   /**
-   * Creates a customer who can sign in. A retry with the same `username` creates no second one.
-   * @throws Refusal `EMAIL_TAKEN`, which does not say whose address it is; `USERNAME_TAKEN`
+   * Creates a customer who can sign in. Retrying with the same `username` does not create a duplicate.
+   * @throws Refusal `EMAIL_TAKEN`, which does not reveal who owns the address; `USERNAME_TAKEN`
    */
   register(
     by: Actor,
@@ -41,15 +41,15 @@ export interface CustomerAccounts extends Service<'customers', 'create'> {
    * @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED`, `ACCOUNT_MERGED`
    */
   checkPassword(login: string, password: string): Promise<Profile>
-  /** Checks the password, and has a session opened. That is withheld if the password was replaced meanwhile. */
+  /** Checks the password and opens a session. The session is withheld if the password was changed in the meantime. */
   signIn<Session>(
     login: string,
     password: string,
     open: (profile: Profile) => Promise<Session>,
   ): Promise<Session>
   /**
-   * Replaces a customer's password, or with `undefined` removes it. The caller has checked that `by` may do this.
-   * @param beforeWrite gets both hashes, and may refuse the change
+   * Replaces a customer's password, or removes it if `undefined`. The caller must have checked that `by` is authorised.
+   * @param beforeWrite receives both hashes, and may refuse the change
    * @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`
    */
   setPassword(
@@ -113,7 +113,7 @@ export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
       : undefined
     const fits = await passwords.fits(login.toLowerCase(), account?.user.passwordHash, password)
     if (!account || !fits) throw new Refusal('SIGN_IN_FAILED', {})
-    // Anybody can register under a customer's name, so a double's password proves nothing about that customer.
+    // Anyone can register under a customer's name, so a duplicate's password does not authenticate that customer.
     if (account.user.mergedInto !== undefined) throw new Refusal('ACCOUNT_MERGED', {})
     if (account.user.state !== 'active') throw new Refusal('ACCOUNT_DISABLED', {})
     const { username, passwordHash } = account.user
@@ -124,7 +124,7 @@ export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
     throw new Refusal('SIGN_IN_FAILED', {})
   }
 
-  /** If the record has changed meanwhile, the next sign-in tries again. */
+  /** If the record has changed in the meantime, the next sign-in retries. */
   async function hashAgain(account: PersonRecord, password: string): Promise<void> {
     const success = [changed(account, { passwordHash: await passwords.hash(password) })]
     await connection.txn({ compare: [unchanged(account.kv.key, account.kv.modRevision)], success })
@@ -140,7 +140,7 @@ export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
         return (await create(by, guest)).username
       } catch (error) {
         if (!isRefusal(error, 'EMAIL_TAKEN')) throw error
-        // A member of the staff can be a buyer, too.
+        // A staff member can also be a buyer.
         const owner = error.data.usedBy?.username ?? (await ownerOf(parts, guest.email))
         if (owner === undefined) throw error
         return owner
@@ -156,7 +156,7 @@ export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
         throw isRefusal(error, 'EMAIL_TAKEN') ? new Refusal('EMAIL_TAKEN', { email }) : error
       })
       const { user } = await livingPerson(connection, username)
-      // A username that was used before does not prove who is asking.
+      // An existing username does not prove that this is a retry by the same person.
       if (user.passwordHash === passwordHash || (await passwords.fits(username, user.passwordHash, password)))
         return profileOf(user)
       throw new Refusal('USERNAME_TAKEN', { username })

@@ -30,6 +30,6 @@ export async function registrantOf(connection: Connection, email: string) {
   return kv && recordOf(connection, keyspace.unconfirmed.read(kv).username)
 }
 
-/** Belongs in each transaction that takes `unconfirmed` off a record. */
+/** Must be included in every transaction that removes `unconfirmed` from a record. */
 export const registrationEnded = ({ unconfirmed }: User): Op[] =>
   unconfirmed ? [remove(unconfirmedKey(unconfirmed.email))] : []

@@ -5,7 +5,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { answerAmong, withEmail } from './merged-details'
 import type { CustomerDependencies } from './options'
 
-/** Reads the cluster and not a copy, which may lack a no or an erasure of a moment ago. */
+/** Reads from the cluster, because a local copy may miss a very recent opt-out or erasure. */
 export async function consenting({ connection, auditLog }: CustomerDependencies, by: Actor, purpose: ConsentPurpose) {
   const subject = keyspace.user.prefix()
   await auditLog.administer({
@@ -30,7 +30,7 @@ export async function consenting({ connection, auditLog }: CustomerDependencies,
   return { recipients }
 }
 
-/** A customer's record and their doubles. Empty if one cannot be read, because it may have a no. */
+/** A customer's record and its duplicates. Empty if any is unreadable, because it may contain an opt-out. */
 function recordsIn(users: ReadonlyMap<string, User>, user: User): User[] {
   const all = new Set([user])
   for (const { doubles = [] } of all)

@@ -19,7 +19,7 @@ beforeEach(async () => {
 const namesFor = async (text: string) =>
   (await customers.list({ text, limit: 10 })).customers.map(({ name }) => name)
 
-it('lets history, search and favourites, but no password, follow a merge, and puts all back when it is undone', async () => {
+it('carries history, search and favourites through a merge, but not the password, and restores them on undo', async () => {
   const zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
   const account = { username: newId(), name: 'Z. Quist', email: 'zq@example.org', phone: '087 550 4321' }
   const double = (await customers.register(by, { ...account, password: 'a long secret' })).username
@@ -48,7 +48,7 @@ it('lets history, search and favourites, but no password, follow a merge, and pu
   await expect.poll(() => namesFor('quist')).toEqual(['Zoë Quist', 'Z. Quist'])
 })
 
-it('gives the kept record the details that it lacks and the later consents, until the merge is undone', async () => {
+it('copies missing details and newer consents to the kept record until the merge is undone', async () => {
   const phone = '087 550 4321'
   const old = await newCustomerAt(till, { name: 'Z. Quist', phone })
   const zoe = await newCustomerAt(till, { name: 'Zoë Quist', phone })
@@ -77,7 +77,7 @@ it('gives the kept record the details that it lacks and the later consents, unti
   expect(await customers.profile(old)).toMatchObject(wanted)
 })
 
-it('passes number and household on through two merges, and takes both back when the first is undone', async () => {
+it('passes phone number and household through two merges, and reverts both when the first is undone', async () => {
   const old = await newCustomerAt(till, { name: 'Z. Quist', phone: '087 550 4321' })
   const named = (name: string) => newCustomerAt(till, { name })
   const [between, zoe, ben, cai] = await Promise.all([named('Zoe'), named('Zoë'), named('Ben'), named('Cai')])
@@ -95,7 +95,7 @@ it('passes number and household on through two merges, and takes both back when 
   expect(await seen(zoe)).toEqual([])
 })
 
-it('opens a customer’s orders to a registered password only while a confirmed merge lasts', async () => {
+it('gives a registered account access to a customer’s orders only while a confirmed merge is in place', async () => {
   const zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
   await buyingAt(till).sell(1, zoe)
   const login = 'anybody@example.org'
@@ -125,7 +125,7 @@ it('opens a customer’s orders to a registered password only while a confirmed 
   expect(await customers.orders(account)).toHaveLength(0)
 })
 
-it('offers those with the same address or number as doubles, and then those with nearly the same name', async () => {
+it('suggests duplicates with the same address or number first, then those with a similar name', async () => {
   await newCustomerAt(till, { name: 'Jürgen Müller' })
   await newCustomerAt(till, { name: 'Anna Müller' })
   await newCustomerAt(till, { name: 'Chor der Stadt', phone: '+49 30 12345678' })
@@ -137,7 +137,7 @@ it('offers those with the same address or number as doubles, and then those with
   expect(found.map(({ name }) => name)).toEqual(['Chor der Stadt', 'Jürgen Müller'])
 })
 
-it('keeps text in five scripts, with markup and formulae, as it was typed', async () => {
+it('stores text in five scripts, including markup and formulae, exactly as typed', async () => {
   const name = '=1+1 <b>Ωμέγα</b> Жанна 王 ليلى אבי'
   const username = await newCustomerAt(till, { name })
   const notes = '<script>alert(1)</script>\n@SUM(A1) "नमस्ते"'
@@ -157,7 +157,7 @@ it('keeps both of two edits to different fields, and refuses the second edit of 
   expect(await customers.profile(username)).toMatchObject({ notes: 'Aisle', accessNeeds: 'Hearing loop' })
 })
 
-it('frees an email address that was changed, and tells a guest nothing about its new owner', async () => {
+it('releases a changed email address, and reveals nothing about its new owner to a customer', async () => {
   const username = await newCustomerAt(till, { name: 'Zoë Quist', email: 'old@example.org' })
   await customers.change(by, { username, wanted: { email: 'new@example.org' } })
   const register = (email: string) =>
@@ -181,7 +181,7 @@ it('keeps the date and source of a consent until the answer changes', async () =
   expect(taken.consents?.post).toMatchObject({ isGiven: false, source: 'telephone' })
 })
 
-it('has one household for all who were joined, without those who left or were erased', async () => {
+it('keeps all linked customers in one household, except those who left or were erased', async () => {
   const [ann = '', bob = '', cy = '', di = ''] = await Promise.all(
     ['Ann', 'Bob', 'Cy', 'Di'].map(name => newCustomerAt(till, { name })),
   )
@@ -199,7 +199,7 @@ it('has one household for all who were joined, without those who left or were er
   expect(await others()).toEqual(['Di'])
 })
 
-it('does not treat a member of the staff as a customer', async () => {
+it('does not treat a staff member as a customer', async () => {
   const value = JSON.stringify({ v: 1, username: 'nora', name: 'Nora', role: 'admin', state: 'active' })
   await venue.keys.txn({ compare: [], success: [{ op: 'put', key: 'user:nora', value }] })
   for (const asked of [

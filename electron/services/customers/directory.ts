@@ -11,10 +11,10 @@ import { areAlike, isSamePhone, wordsOf } from './likeness'
 import { withEmail } from './merged-details'
 import { buyerOf, linkedAtMost } from './records'
 
-/** A line of the notes that is only a telephone number. An import puts a second one there. */
+/** Matches a line in the notes that contains only a phone number. Imports store a second number there. */
 const numberLine = /^[+(]?\d[\d ()/-]{7,}$/gm
 
-/** A customer, and the text that is searched. */
+/** A customer and their searchable text. */
 interface DirectoryEntry {
   person: BuyerName
   text: string
@@ -22,21 +22,21 @@ interface DirectoryEntry {
   doubles?: string[] | undefined
 }
 
-/** What is typed for a new customer. */
+/** The details entered for a new customer. */
 type ContactInput = Record<'name' | 'email' | 'phone', string>
 
 const doublesShown = 3
 
-/** This terminal's copy of who its customers are. Hashes are dropped as they are read. */
+/** This terminal's local copy of the customer list. Hashes are discarded on reading. */
 export interface Directory {
   /** Resolves when all customers have been read. */
   readonly ready: Promise<void>
   readonly size: number
-  /** The customers whose name, email, telephone number or username fits what was typed. */
+  /** The customers whose name, email, phone number or username matches the text. */
   find(text: string, limit: number): BuyerName[]
-  /** As `find`, but an empty text fits everybody. `total` counts those beyond the limit, too. */
+  /** Like `find`, but an empty text matches everyone. `total` includes matches beyond the limit. */
   list(text: string, limit: number): { customers: BuyerName[]; total: number }
-  /** A few customers who may be this person; those with the same address or number first. */
+  /** A few customers who may be this person, starting with those who have the same address or number. */
   alike(typed: ContactInput): BuyerName[]
   /** The username of the record that has this address. */
   withEmail(email: string): string | undefined
@@ -44,8 +44,8 @@ export interface Directory {
 }
 
 /**
- * Reads every customer once, and follows them from then on. A search looks through all of them: a full-text index of
- * 100,000 took 166 MB and up to 800 ms.
+ * Reads every customer once, then watches for changes. Searches are linear scans, because a full-text index of 100,000
+ * customers took 166 MB and up to 800 ms.
  */
 export function openDirectory({ connection, log }: { connection: Connection; log: Log }): Directory {
   let entries = new Map<string, DirectoryEntry>()
@@ -61,7 +61,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     }
     const { username, name, email, phone, mergedInto, doubles, passwordHash, unconfirmed } = decoded.value
     const address = email ?? unconfirmed?.email ?? ''
-    // A generated username would fit whoever types a few letters or digits.
+    // Skip generated usernames, which would match almost any short search.
     const handles = [...new Set([address, readableAddress(address)]), isGenerated(username) ? '' : username]
     into.set(kv.key, {
       person: {
@@ -74,7 +74,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
       doubles,
     })
   }
-  /** The customers of whom a record fits. A double stands for the customer that it was merged into. */
+  /** The customers with a matching record. A duplicate resolves to the customer it was merged into. */
   const matching = (fits: (entry: DirectoryEntry) => boolean): Set<DirectoryEntry> => {
     const found = new Set<DirectoryEntry>()
     for (const entry of entries.values()) {
@@ -108,7 +108,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
         (digits !== '' && text.endsWith(digits) && isSamePhone(phone, person.phone)),
     )
     const words = wordsOf(name)
-    // Taking every name apart would be slow. Names that are alike have a word in common, and so its beginning.
+    // Splitting every name would be slow. Similar names share a word, so filter on the first letters of each word first.
     const beginnings = words.map(word => ` ${word.slice(0, 2)}`)
     const named = matching(
       ({ person, text }) =>
@@ -158,8 +158,8 @@ export function openDirectory({ connection, log }: { connection: Connection; log
 }
 
 /**
- * Names that begin with the typed text come first and unconfirmed accounts last, each group sorted by name. One letter
- * fits thousands, so only the best are kept.
+ * Names that begin with the typed text come first and unconfirmed accounts last, with each group sorted by name. A single
+ * letter matches thousands, so only the best are kept.
  */
 function best(entries: Iterable<DirectoryEntry>, typed: string, limit: number): DirectoryEntry[] {
   const first = ` ${typedWords(typed)[0]?.[0]}`

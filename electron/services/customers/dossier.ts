@@ -8,19 +8,19 @@ import { futureTickets, isOpen, keptUntil, type RetentionCheck } from './nameles
 import { kindName, mailAbout, personalKeys } from './personal-keys'
 import { type PersonRecord, profileOf, withDoubles } from './records'
 
-/** Everything that the cluster has about one customer. */
+/** Everything that the cluster stores about one customer. */
 export interface Dossier {
   person: PersonRecord
-  /** The customer's own record, then their doubles. */
+  /** The customer's own record, followed by its duplicates. */
   records: PersonRecord[]
   usernames: string[]
   orders: OrderRecord[]
-  /** The same orders, with their performances' present dates. */
+  /** The same orders, with their performances' current dates. */
   current: Order[]
   others: KeyValue[]
   /** The messages about their orders. */
   mail: KeyValue[]
-  /** The numbers of their lost sales about which nobody has decided yet. */
+  /** The order numbers of their unresolved lost sales. */
   undecided: string[]
 }
 

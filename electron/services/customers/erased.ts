@@ -12,7 +12,7 @@ import { type RetentionCheck, makeNameless, nameless } from './nameless'
 import { personalKeys, removal } from './personal-keys'
 import { changed, recordOf, recordsOf, withDoubles, without } from './records'
 
-/** The people and orders whose names a till's own files must forget. */
+/** The people and orders whose names must be removed from a till's local files. */
 export interface Erased {
   moment: RetentionCheck
   usernames: Set<string>
@@ -22,7 +22,7 @@ export interface Erased {
 export const isNamed = ({ customerName, customerPhone, note, invoice }: Order): boolean =>
   (customerName ?? customerPhone ?? note ?? invoice) !== undefined
 
-/** Which of these people and orders the cluster has as erased. */
+/** Which of these people and orders are marked as erased in the cluster. */
 export async function erasedAmong(
   parts: Uses<'connection' | 'clock'>,
   among: Omit<Erased, 'moment'>,
@@ -38,7 +38,7 @@ export async function erasedAmong(
   }
 }
 
-/** An earlier state of an order, without what was erased since. A note that came after the erasure stays. */
+/** An earlier state of an order, without the data that has since been erased. A note added after the erasure is kept. */
 export function withoutErasedNames(order: Order, { moment, usernames, orderIds }: Erased): Order {
   if (!orderIds.has(order.orderId) && !usernames.has(order.buyer ?? '')) return order
   const without = nameless(order, moment)
@@ -46,7 +46,7 @@ export function withoutErasedNames(order: Order, { moment, usernames, orderIds }
 }
 
 /**
- * Erases the records that are merged into an erased person, because the merge or the erasure came back late.
+ * Erases records that are merged into an erased person, which happens when the merge or the erasure is recovered late.
  * @returns their usernames, for `finishErasures`
  */
 export async function eraseDoubles(
@@ -62,7 +62,7 @@ export async function eraseDoubles(
       const { username = '', mergedInto = '' } = decoded?.ok ? decoded.value : {}
       if (!erased.has(mergedInto)) continue
       const [person, double] = [await recordOf(connection, mergedInto), await recordOf(connection, username)]
-      // Somebody else may have taken the username.
+      // Someone else may have taken the username.
       if (!double || (person && !person.user.erasedAt)) continue
       const records = await withDoubles(connection, double)
       const usernames = records.map(({ user }) => user.username)
@@ -79,7 +79,10 @@ export async function eraseDoubles(
   return all
 }
 
-/** An erasure that comes back late did not know what the person has got since the restore. This erases that too. */
+/**
+ * An erasure that is recovered late misses any data that the person has acquired since the restore. This erases that data
+ * too.
+ */
 export async function finishErasures(connection: Connection, { moment, usernames, orderIds }: Erased) {
   const { purchase, email } = keyspace
   const all = new Set(orderIds)
@@ -98,8 +101,8 @@ export async function finishErasures(connection: Connection, { moment, usernames
 }
 
 /**
- * Calls `forget` after each erasure, also after one that was made while the till was off.
- * @param done the revision of the last erasure that it was called for
+ * Calls `forget` after each erasure, including any made while the till was off.
+ * @param done the revision of the last erasure already handled
  */
 export function afterErasures(
   parts: Uses<'connection' | 'replica' | 'clock' | 'log'>,
@@ -113,7 +116,7 @@ export function afterErasures(
   const stopListening = replica.onChange(() => {
     if (known === replica.state.settings.get(key)) return
     known = replica.state.settings.get(key)
-    // A day's sweep erases many people in a row.
+    // Debounce, because the daily sweep erases many people in a row.
     forgetting.soon(500)
   })
   const forgetting = backgroundJob(parts, {

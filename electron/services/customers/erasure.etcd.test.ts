@@ -37,14 +37,14 @@ const stored = async () => (await venue.all('')).map(({ key, value }) => key + v
 const write = (key: string, value: string) => venue.keys.txn({ compare: [], success: [put(key, value)] })
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 
-/** A customer as a till of 0.9.0 stores them, without a date. */
+/** A customer as stored by a 0.9.0 till, without a date. */
 const undated = (username: string, name: string) =>
   write(
     keyspace.user.key(username),
     keyspace.user.encode({ username, name, role: 'customer', state: 'active' }),
   )
 
-/** The customers' service, with something that happens before each transaction that has no audit record. */
+/** The customer service, with a hook that runs before each transaction that has no audit record. */
 function interrupted(before: (txn: Txn) => unknown) {
   const txn: Connection['txn'] = async sent => {
     await before(sent)
@@ -53,7 +53,7 @@ function interrupted(before: (txn: Txn) => unknown) {
   return onDay(inDays(0).slice(0, 10), { ...till, connection: { ...till.connection, txn } })
 }
 
-/** The customers' service of a till on a later day. */
+/** The customer service of a till on a later day. */
 function onDay(day: string, { connection, auditLog } = till) {
   const clock = { ...systemClock, now: () => Date.parse(`${day}T12:00:00Z`) }
   return createCustomers({
@@ -65,7 +65,7 @@ function onDay(day: string, { connection, auditLog } = till) {
   })
 }
 
-it('row 30: a person’s data is exported, and after one erasure no later backup, export or reports’ file has a byte of it', async () => {
+it('row 30: a person’s data is exported, and after one erasure no later backup, export or report file contains any of it', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'erasure-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   const secrets = ['Xylander', 'xylander', '7719346', 'Rollator', 'typed-by-hand']
@@ -75,7 +75,7 @@ it('row 30: a person’s data is exported, and after one erasure no later backup
     return [...secrets, 'Bystander'].filter(secret => bytes.includes(secret))
   }
 
-  // An import made her username from her name, and a counter made a double of her.
+  // An import derived her username from her name, and a duplicate was created at the counter.
   const username = 'quilla.xylander'
   await undated(username, 'Quilla Xylander')
   const double = await newCustomerAt(till, {
@@ -129,11 +129,11 @@ it('row 30: a person’s data is exported, and after one erasure no later backup
   expect(foundIn('backup')).toEqual(['Bystander'])
   await answerOf(['export', 'ticketcd', join(folder, 'export.json'), ...cluster])
   expect(foundIn('export')).toEqual(['Bystander'])
-  // The till's journal keeps what was typed on orders, and nothing of her records.
+  // The till's journal keeps the text typed on orders, but nothing from her records.
   expect(foundIn('', till.dataDir)).toEqual(['xylander', '7719346'])
 })
 
-it('leaves the name on an order with a ticket to come, and on one with another telephone number', async () => {
+it('keeps the name on an order with an upcoming ticket, and on one with a different phone number', async () => {
   const customer = { name: 'Zoë Quist', phone: '087 1111111' }
   const [early, late] = [await newCustomerAt(till, customer), await newCustomerAt(till, customer)]
   await buying.pay(await buying.reserve(1, { customerName: 'Quist Zoë' }))
@@ -157,7 +157,7 @@ it('erases a favourite that is written while the erasure is under way', async ()
   expect(await venue.all(keyspace.favourite.prefix())).toEqual([])
 })
 
-it('gives all orders to one erased record, also when the erasure is cut short and repeated', async () => {
+it('moves all orders to one erased record, even if the erasure is interrupted and retried', async () => {
   const username = 'zoe.quist'
   await undated(username, 'Zoë Quist')
   const first = await buying.sell(1, username)
@@ -177,7 +177,7 @@ it('gives all orders to one erased record, also when the erasure is cut short an
   expect(rows).toMatchObject([{ isErased: true }])
 })
 
-it('refuses customers who erase themselves while they have a reservation, and changes nothing', async () => {
+it('refuses self-erasure while the customer has a reservation, and changes nothing', async () => {
   const username = await newCustomerAt(till, { name: 'Zoë Quist' })
   const order = await buying.reserve(1, { buyer: username })
   const before = await stored()
@@ -193,7 +193,7 @@ it('refuses customers who erase themselves while they have a reservation, and ch
   expect((await stored()).match(/customer-erased/g)).toHaveLength(1)
 })
 
-it('keeps an invoice’s address until the day that the erasure names, out of the reports, and no longer', async () => {
+it('keeps an invoice address, hidden from reports, only until the date given by the erasure', async () => {
   const username = await newCustomerAt(till, { name: 'Zoë Quist' })
   const order = await buying.invoice(1, username, 'Zoë Quist')
   await buying.pay(order)
@@ -210,7 +210,7 @@ it('keeps an invoice’s address until the day that the erasure names, out of th
   expect(await stored()).not.toMatch(/Quayside|Quist|kept-invoice/)
 })
 
-it('lets names go by themselves only by the venue’s rule, once, and never with an open order or a ticket to come', async () => {
+it('erases names automatically only under the venue’s rule, once, and never with an open order or an upcoming ticket', async () => {
   const south = await venue.start('T02')
   const names = ['Never came', 'Has a ticket', 'Has reserved', 'Owes an invoice', 'Organises']
   const [, ticket = '', reserved = '', invoiced = '', promoter = ''] = await Promise.all(
@@ -221,7 +221,7 @@ it('lets names go by themselves only by the venue’s rule, once, and never with
   await buying.invoice(3, invoiced, 'A School')
   await buying.pay(await buying.reserve(4, { customerName: 'Only typed' }))
   await till.customers.setPresenter(by, { username: promoter, presenter: 'Choir' })
-  // The performance is put off, so the tickets have an earlier date than it has.
+  // Postpone the performance, so that the tickets carry an earlier date than the event.
   for (const kv of await venue.all(keyspace.event.prefix())) {
     const later = keyspace.event.encode({ ...keyspace.event.edit(kv), start: inDays(300) })
     await venue.keys.txn({ compare: [], success: [put(kv.key, later)] })
@@ -241,7 +241,7 @@ it('lets names go by themselves only by the venue’s rule, once, and never with
   expect((await stored()).match(/customer-erased/g)).toHaveLength(2)
 })
 
-it('counts the months of a customer without a date from the day on which it first sees them', async () => {
+it('starts the retention period of an undated customer on the day it first sees them', async () => {
   await till.customers.setRetention(by, { months: 3, invoiceYears: 10 })
   await undated(newId(), 'Zoë Quist')
   await till.selling.blocks.block(till.seller, {
@@ -260,7 +260,7 @@ it('counts the months of a customer without a date from the day on which it firs
   expect(isThere).toEqual([true, true, false])
 })
 
-it('lets the other names go when one customer’s order cannot be read', async () => {
+it('still erases the other names when one customer’s order is unreadable', async () => {
   await till.customers.setRetention(by, { months: 3, invoiceYears: 10 })
   await undated('a', 'Stays')
   await undated('b', 'Goes')

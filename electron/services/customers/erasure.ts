@@ -80,8 +80,9 @@ function nothingLeft({ at }: RetentionCheck): Erasure {
 }
 
 /**
- * The same person may have reserved under their name or number, without their record. So may a namesake: another number
- * outweighs the name, and an order that is open or has tickets to come keeps both.
+ * The same person may have reserved under their name or number without using their record, but so may a namesake. A
+ * different number therefore overrides a name match, and an order that is open or has upcoming tickets keeps both name
+ * and number.
  */
 async function forgetTypedNames(connection: Connection, { records }: Dossier, moment: RetentionCheck) {
   const phones = records.flatMap(({ user }) => user.phone || [])
@@ -105,9 +106,9 @@ async function forgetTypedNames(connection: Connection, { records }: Dossier, mo
 }
 
 /**
- * Erases a customer, unless something of theirs has changed since it was read. Their record goes last, so that an
- * erasure that was cut short can be asked for again.
- * @returns whether it was done; if not, the caller reads the dossier anew
+ * Erases a customer, unless any of their data has changed since it was read. The record is erased last, so that an
+ * interrupted erasure can be retried.
+ * @returns whether it succeeded; if not, the caller rereads the dossier
  */
 export async function eraseAsRead(
   { connection, auditLog }: CustomerDependencies,
@@ -115,7 +116,7 @@ export async function eraseAsRead(
   { person, records, usernames, orders, others }: Dossier,
   moment: RetentionCheck & { why: 'asked' | 'no-visit'; operationId?: string },
 ): Promise<boolean> {
-  // A username that is not generated may be made from the name, so the orders get another.
+  // A non-generated username may be derived from the person's name, so move the orders to a generated one.
   const heir = usernames.find(isGenerated) ?? newId()
   if (orders.length > 0 && !usernames.includes(heir)) {
     await addHeir(connection, person, heir)
@@ -150,14 +151,14 @@ export async function eraseAsRead(
     ],
     entry: entryAbout(heir, { username: actor }, { action: 'customer-erased', detail: { why } }),
   })
-  // etcd remembers the names of the keys that its newest revision deleted, and one of them is the email address.
+  // etcd retains the names of keys deleted in its latest revision, and one of them contains the email address.
   if (succeeded) await connection.txn({ compare: [], success: [erasedMark(erasedAt)] })
   return succeeded
 }
 
 const keysAtOnce = 50
 
-/** Until the erasure is done the heir is a double, so every further try finds it, with the orders that it has got. */
+/** The heir stays a duplicate until the erasure completes, so a retry finds it along with the orders already moved to it. */
 async function addHeir(connection: Connection, person: PersonRecord, heir: string) {
   const { username: mergedInto, doubles = [] } = person.user
   const double = { username: heir, name: noName, role: 'customer', state: 'disabled', mergedInto } as const
@@ -170,7 +171,7 @@ async function addHeir(connection: Connection, person: PersonRecord, heir: strin
   })
 }
 
-/** The compare that this buyer has got no order beside those that were read. */
+/** A comparison that fails if this buyer has any order other than those that were read. */
 function noNewOrder(username: string, records: Dossier['records'], orders: Dossier['orders']): Compare {
   const key = keyspace.purchase.prefix(username)
   const newest = [...records, ...orders].reduce((most, { kv }) => Math.max(most, kv.modRevision), 0)

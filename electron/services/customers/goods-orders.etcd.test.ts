@@ -4,7 +4,7 @@ import { booksOf, step } from '../../tools/testing/restored-trade'
 import { startRestoringVenue } from '../../tools/testing/restoring-venue'
 import { cash } from '../../tools/testing/terminal'
 
-it('finds an order without tickets under its buyer, also after a void, and erases its note with her', async () => {
+it('finds an order without tickets under its buyer, even after a void, and erases its note along with the buyer', async () => {
   await using venue = await startRestoringVenue()
   const { page } = await venue.start('north')
   const [username, orderId] = [newId(), newId()]

@@ -8,16 +8,16 @@ import { type OrderRecord, readOrders } from '../orders'
 import type { CustomerDependencies } from './options'
 import { livingPerson, personOf, withDoubles } from './records'
 
-/** What one order has for one event. `totalMinor` is that of the whole order. */
+/** One order's purchases for one event. `totalMinor` is the total of the whole order. */
 type Purchase = ReturnType<typeof keyspace.purchase.read> & { eventId: string }
 
-/** What a customer has bought and likes, with what their doubles have. No method needs the directory. */
+/** A customer's purchases and favourites, including those of their duplicates. No method needs the directory. */
 export interface CustomerHistory {
-  /** The usernames under which a customer's keys stand: their own, then those of their doubles. */
+  /** The usernames under which a customer's keys are stored: their own, then those of their duplicates. */
   usernamesOf(username: string): Promise<string[]>
-  /** From the index, without reading the orders; the newest first. */
+  /** Read from the index without loading the orders, newest first. */
   purchases(username: string): Promise<Purchase[]>
-  /** The newest first. */
+  /** Newest first. */
   orders(username: string): Promise<Order[]>
   /** The ids of the events. */
   favourites(username: string): Promise<string[]>
@@ -33,7 +33,7 @@ async function keysOf(
   return (await Promise.all(usernames.map(username => allUnder(connection, kind.prefix(username))))).flat()
 }
 
-/** The orders of these buyers, the newest first. @throws Refusal `UNREADABLE` */
+/** The orders of these buyers, newest first. @throws Refusal `UNREADABLE` */
 export async function ordersOf(connection: Connection, usernames: readonly string[]): Promise<OrderRecord[]> {
   const index = await keysOf(connection, keyspace.purchase, usernames)
   const records = await readOrders(
@@ -43,7 +43,7 @@ export async function ordersOf(connection: Connection, usernames: readonly strin
   return records.sort((one, other) => other.order.startedAt.localeCompare(one.order.startedAt))
 }
 
-/** Orders whose tickets have their performances' present dates: a stored ticket keeps the date that it was sold with. */
+/** Returns the orders with current performance dates on their tickets. A stored ticket keeps the date it was sold with. */
 export async function withDatesNow(connection: Connection, orders: readonly Order[]): Promise<Order[]> {
   const starts = new Map<string, string>()
   for (const eventId of new Set(orders.flatMap(({ lines }) => lines.map(line => line.eventId)))) {
@@ -66,7 +66,7 @@ export function createHistory({ connection, clock }: CustomerDependencies): Cust
 
     async purchases(username) {
       const of = (usernames: string[]) => keysOf(connection, keyspace.purchase, usernames)
-      // Most customers have no doubles, so their own purchases are read at the same time as their record.
+      // Most customers have no duplicates, so read their own purchases in parallel with their record.
       const [own, usernames] = await Promise.all([of([username]), usernamesOf(username)])
       return [...own, ...(await of(usernames.filter(one => one !== username)))]
         .map(kv => ({ ...keyspace.purchase.read(kv), eventId: keyspace.purchase.parts(kv.key)?.[1] ?? '' }))
@@ -88,7 +88,7 @@ export function createHistory({ connection, clock }: CustomerDependencies): Cust
         const success = isFavourite
           ? [put(favourite.key(person.user.username, eventId), favourite.encode({ at: instantOf(clock) }))]
           : (await usernamesOf(username)).map(one => remove(favourite.key(one, eventId)))
-        // An erasure at the same moment must not leave a favourite behind.
+        // A concurrent erasure must not leave a favourite behind.
         const compare = [unchanged(person.kv.key, person.kv.modRevision)]
         isDone = (await connection.txn({ compare, success })).succeeded
       }

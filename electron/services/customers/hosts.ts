@@ -7,16 +7,16 @@ import { asRead } from './records'
 
 const keysAtOnce = 100
 
-/** `Ada Byrne (director)` names Ada Byrne. A name of one word must stand alone. */
+/** `Ada Byrne (director)` matches Ada Byrne. A one-word name must match the whole text. */
 function isNamedIn(text: string, name: string): boolean {
   const [words, all] = [wordsOf(name), wordsOf(text)]
   return words.length > 1 ? words.every(word => all.includes(word)) : isSameName(name, text)
 }
 
-/** Takes a person's names off the holds that they own and the orders of their guests. Places and guests stay. */
+/** Removes a person's names from the holds that they own and from their guests' orders. The places and guests are kept. */
 export async function forgetAsHost(connection: Connection, names: readonly string[]): Promise<void> {
   const isTheirs = (text = '') => text !== '' && names.some(name => isNamedIn(text, name))
-  // A place may be sold or come back meanwhile, so this looks again until it finds nothing.
+  // A place may be sold or returned concurrently, so repeat until nothing is found.
   for (;;) {
     const steps = await rewrites(connection, isTheirs)
     if (steps.length === 0) return
@@ -24,7 +24,7 @@ export async function forgetAsHost(connection: Connection, names: readonly strin
   }
 }
 
-/** `forgetAsHost` for many people in turn. It reads all hosts once, and again only for somebody who is one. */
+/** Runs `forgetAsHost` for many people in turn. Reads all hosts once, and rereads them only for a person who is a host. */
 export function hostForgetter(connection: Connection): (names: readonly string[]) => Promise<void> {
   let hosts: string[] | undefined
   return async names => {

@@ -13,12 +13,12 @@ it.each([
   ['Byrne', 'Mary Byrne', false],
   ['Anna Meier', 'Anne Meyer', false],
   ['🎻', '🎺', false],
-])('“%s” and “%s” are likely one person: %s', (one, other, isLikely) => {
+])('“%s” and “%s” are probably the same person: %s', (one, other, isLikely) => {
   expect(areAlike(wordsOf(one), wordsOf(other))).toBe(isLikely)
   expect(areAlike(wordsOf(other), wordsOf(one))).toBe(isLikely)
 })
 
-it('takes a name or a number for the same only where nothing but its spelling differs', () => {
+it('treats names or numbers as the same only if they differ just in how they are written', () => {
   expect(isSameName('Zoë Quist', 'QUIST zoe')).toBe(true)
   expect(isSameName('Zoë Quist', 'Z. Quist')).toBe(false)
   expect(isSameName('🎻', '🎺')).toBe(false)

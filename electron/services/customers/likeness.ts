@@ -1,7 +1,7 @@
 import { folded } from '#shared/base/folded'
 import { nationalNumber } from '#shared/base/national-number'
 
-/** The words of a name in the order of the alphabet. An apostrophe does not split a word, and `ue` is `ü`. */
+/** The words of a name in alphabetical order. An apostrophe does not split a word, and `ue` is equivalent to `ü`. */
 export const wordsOf = (name: string): string[] =>
   folded(name.replace(/['’ʼ]/g, ''))
     .replace(/([aou])e/g, '$1')
@@ -15,13 +15,13 @@ export function isSameName(one: string, other: string | undefined): boolean {
   return other !== undefined && (words === '' ? one === other : words === wordsOf(other).join(' '))
 }
 
-/** The end of a telephone number is the same with and without the country's code. */
+/** The end of a phone number is the same with or without the country code. */
 export const phoneEnd = (phone = '') => nationalNumber(phone).slice(-8)
 
 export const isSamePhone = (one: string | undefined, other: string | undefined): boolean =>
   other !== undefined && phoneEnd(one).length >= 4 && phoneEnd(one) === phoneEnd(other)
 
-/** Whether one letter more, less or different, or two letters swapped, make one word of the other. */
+/** Whether two words differ by one inserted, deleted or substituted letter, or by two swapped letters. */
 function isSlip(one: string, other: string): boolean {
   if (Math.min(one.length, other.length) < 3 || Math.abs(one.length - other.length) > 1) return false
   let at = 0
@@ -34,8 +34,8 @@ function isSlip(one: string, other: string): boolean {
 const isInitial = (one: string, other: string) => one.length === 1 && other.startsWith(one)
 
 /**
- * Whether two names, as `wordsOf` gives them, are likely one person's: one has further words, or one word is mistyped
- * or an initial. A single word is alike only to itself, because a surname alone fits whole families.
+ * Whether two names, as returned by `wordsOf`, probably belong to the same person: one has extra words, or one word is
+ * mistyped or an initial. A single word matches only itself, because a surname alone would match whole families.
  */
 export function areAlike(one: readonly string[], other: readonly string[]): boolean {
   const [short, long] = one.length <= other.length ? [one, other] : [other, one]

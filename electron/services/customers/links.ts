@@ -18,14 +18,17 @@ import {
   writeRecords,
 } from './records'
 
-/** Households and merges. Both ends of a link name each other, and one transaction writes both. */
+/** Households and merges. Both ends of a link refer to each other, and are written in one transaction. */
 export type CustomerLinks = Service<'customerRecords', 'joinHousehold' | 'leaveHousehold' | 'merge' | 'split'>
 
 export function requireFew(records: readonly PersonRecord[]): void {
   if (records.length > linkedAtMost) throw new Refusal('TOO_MANY_LINKED', { most: linkedAtMost })
 }
 
-/** Whoever registered a record gets the other's orders by its password, or news of them at its address. */
+/**
+ * Otherwise the person who registered one record could access the other's orders with their password, or receive emails
+ * about them.
+ */
 function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
   const account = [kept, double].find(({ user }) => user.passwordHash !== undefined)
   if (!account) return
@@ -38,7 +41,7 @@ function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
 
 export function createLinks(parts: CustomerDependencies): CustomerLinks {
   const { connection } = parts
-  /** The customer's record that is in a household, which may be a double; or else their own. */
+  /** The customer's record that belongs to a household, which may be a duplicate. Falls back to their own record. */
   async function housed(username: string) {
     const person = await livingPerson(connection, username)
     return (await withDoubles(connection, person)).find(({ user }) => user.household) ?? person
@@ -94,7 +97,7 @@ export function createLinks(parts: CustomerDependencies): CustomerLinks {
           read,
           success: [
             changed(double, { ...given, mergedInto: person.user.username, unconfirmed: undefined }),
-            // A double cannot sign in, so it could never confirm its address.
+            // A duplicate cannot sign in, so it could never confirm its address.
             ...registrationEnded(double.user),
             changed(person, { ...filled, doubles: [...(person.user.doubles ?? []), username] }),
           ],

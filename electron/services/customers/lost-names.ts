@@ -4,7 +4,7 @@ import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type StoredLostSale } from '../../data/keyspace'
 import { type RetentionCheck, nameless } from './nameless'
 
-/** The records of lost sales, which are few. Each has a copy of its order. */
+/** The lost-sale records, of which there are few. Each contains a copy of its order. */
 export async function lostSales(connection: Connection) {
   return (await allUnder(connection, keyspace.lost.prefix())).flatMap(kv => {
     const decoded = keyspace.lost.decode(kv.value)
@@ -13,8 +13,9 @@ export async function lostSales(connection: Connection) {
 }
 
 /**
- * Takes the customer off the settled lost sales that `fits` chooses. The books need no address of a sale that they lack.
- * @returns how many there were
+ * Removes the customer's details from the settled lost sales that match `fits`. The accounts do not include these sales,
+ * so no address needs to be kept.
+ * @returns the number of matching sales
  */
 export async function forgetInLostSales(
   connection: Connection,

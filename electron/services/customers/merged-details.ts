@@ -2,14 +2,17 @@ import type { User } from '../../data/keyspace'
 
 type Consent = NonNullable<User['consents']>[string]
 
-/** The email address is not among them: it belongs to one record, and `withEmail` finds it on the double. */
+/** The email address is excluded: it belongs to one record, and `withEmail` finds it on the duplicate. */
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 
-/** The later answer counts. Of two at the same moment, the no does. */
+/** The later answer wins. In a tie, the opt-out wins. */
 export const outweighs = (answer: Consent, other: Consent | undefined) =>
   !other || answer.at > other.at || (answer.at === other.at && !answer.isGiven)
 
-/** Both records after a merge: the kept one has the details that it lacked and the later consents, and the double notes which. */
+/**
+ * Both records after a merge. The kept record gains any missing details and newer consents, and the duplicate records
+ * which ones it contributed.
+ */
 export function withDetailsGiven(double: User, kept: User): [double: User, kept: User] {
   const fields = details.filter(field => double[field] && !kept[field])
   const answers = Object.entries(double.consents ?? {}).filter(([purpose, answer]) =>
@@ -27,7 +30,7 @@ export function withDetailsGiven(double: User, kept: User): [double: User, kept:
   ]
 }
 
-/** The kept record without what the double gave it. What was edited since stays. */
+/** The kept record without the duplicate's contributions. Later edits are preserved. */
 function withDetailsTaken(double: User, kept: User): User {
   const { gave } = double
   const fields = details.filter(field => gave?.fields.includes(field) && kept[field] === double[field])
@@ -44,25 +47,28 @@ function withDetailsTaken(double: User, kept: User): User {
 }
 
 /**
- * Takes back what a double gave, however far it was passed on.
- * @param above the record that it was merged into, then the one that this was merged into, and so on
+ * Reverts a duplicate's contributions along the whole merge chain.
+ * @param above the merge chain, starting with the record that the duplicate was merged into
  * @returns these records, in the same order
  */
 export function withoutDetailsOf(double: User, above: readonly User[]): User[] {
   return passedOn(above.map((kept, at) => withDetailsTaken(above[at - 1] ?? double, kept)))
 }
 
-/** Gives a double's details to all records `above` it. @returns the double, then these records */
+/** Copies a duplicate's details to all records `above` it. @returns the duplicate, followed by these records */
 export const withDetailsOf = (double: User, above: readonly User[]): User[] =>
   passedOn([double, ...above.map((kept, at) => withDetailsTaken(above[at - 1] ?? double, kept))])
 
-/** What a no of the kept record changes in a double. It has the no too, and a split brings back no earlier answer. */
+/**
+ * The changes to a duplicate when the kept record opts out. The duplicate opts out too, so that a split cannot restore an
+ * earlier answer.
+ */
 export function noPassedDown({ consents, gave }: User, purpose: string, no: Consent): Partial<User> {
   const { [purpose]: _earlier, ...replaced } = gave?.replaced ?? {}
   return { consents: { ...consents, [purpose]: no }, gave: gave && { ...gave, replaced } }
 }
 
-/** A customer with their own email address, or else that of the first double who has one. */
+/** A customer with their own email address, falling back to the first address among their duplicates. */
 export function withEmail<Person extends Pick<User, 'email'>>(
   kept: Person,
   doubles: readonly Pick<User, 'email'>[],
@@ -71,7 +77,7 @@ export function withEmail<Person extends Pick<User, 'email'>>(
   return email ? { ...kept, email } : kept
 }
 
-/** The answer that counts among all of a customer's records. */
+/** The answer that takes precedence across all of a customer's records. */
 export const answerAmong = (records: readonly User[], purpose: string): Consent | undefined =>
   records
     .flatMap(({ consents }) => consents?.[purpose] ?? [])

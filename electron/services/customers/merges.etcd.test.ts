@@ -34,7 +34,7 @@ beforeEach(async () => {
   double = await newCustomerAt(till, { name: 'Z. Quist', ...contact })
 })
 
-it('shows the later no and the missing details after merges of an earlier release, wherever a customer is read', async () => {
+it('shows the later opt-out and the missing details wherever a customer is read after an earlier release’s merges', async () => {
   const { customers } = till
   const between = await newCustomerAt(till, { name: 'Zoe' })
   await customers.change(by, { username: double, wanted: { accessNeeds: 'Wheelchair' } })
@@ -55,7 +55,7 @@ it('shows the later no and the missing details after merges of an earlier releas
   expect(await mailed()).toMatchObject([{ username: zoe, phone: undefined }])
 })
 
-it('takes a yes back that came with a merge, when an earlier release undoes that merge', async () => {
+it('withdraws a consent gained in a merge when an earlier release undoes that merge', async () => {
   const before = await till.customers.profile(zoe)
   await answer(double, true)
   await till.customers.merge(by, { username: double, into: zoe })
@@ -63,7 +63,7 @@ it('takes a yes back that came with a merge, when an earlier release undoes that
   await finished(zoe).toEqual(before)
 })
 
-it('keeps a no that was given while merged for every record, when the merges are undone', async () => {
+it('keeps an opt-out given while merged on every record after the merges are undone', async () => {
   const between = await newCustomerAt(till, { name: 'Zoe' })
   await answer(zoe, true)
   await answer(double, true)
@@ -76,7 +76,7 @@ it('keeps a no that was given while merged for every record, when the merges are
   }
 })
 
-it('counts a repeated no as the later answer', async () => {
+it('treats a repeated opt-out as the later answer', async () => {
   await answer(zoe, false)
   await answer(double, true)
   await answer(zoe, false)
@@ -84,7 +84,7 @@ it('counts a repeated no as the later answer', async () => {
   expect(await mailed()).toEqual([])
 })
 
-it('mails nobody who was not asked, a merged customer once, and an erased one no more', async () => {
+it('emails a merged customer once, and never emails an erased customer or one who was not asked', async () => {
   expect(await mailed()).toEqual([])
   await answer(double, true)
   await till.customers.merge(by, { username: double, into: zoe })
@@ -93,7 +93,7 @@ it('mails nobody who was not asked, a merged customer once, and an erased one no
   expect(await mailed()).toEqual([])
 })
 
-it('passes an address on with its fields, changes one of them alone, and refuses one that is too long', async () => {
+it('carries over an address with its fields, edits a single field, and refuses one that is too long', async () => {
   const { customers } = till
   const wanted = { address: 'Ufer 1', postalCode: '50667', city: 'Köln', country: '' }
   await customers.change(by, { username: double, wanted })

@@ -16,7 +16,7 @@ export interface RetentionCheck {
   retention: Retention
 }
 
-/** Whether the venue still needs to reach the customer about money. */
+/** Whether the venue still needs to contact the customer about a payment or refund. */
 export const isOpen = (order: Order): boolean =>
   stateOf(order).owes || openCard(order) !== undefined || dueBackMinor(order) > 0
 
@@ -25,16 +25,16 @@ export const futureTickets = (order: Order, at: string): number =>
     ? keptLines(order).filter(line => Date.parse(line.eventStart) > Date.parse(at)).length
     : 0
 
-/** The last day of the address on an order's invoice; undefined if there is no invoice, or its time is over. */
+/** The last day on which an order's invoice address is retained; undefined if there is no invoice or the period has expired. */
 export function keptUntil({ invoice }: Order, { at, retention }: RetentionCheck): string | undefined {
   const day = invoice && invoiceKeptUntil(invoice.issuedAt, retention)
   return day !== undefined && day >= at.slice(0, 10) ? day : undefined
 }
 
-/** An order without anything that names its customer, except the address of an invoice that must be kept. */
+/** An order stripped of everything that identifies its customer, except an invoice address that must be retained. */
 export function nameless(order: Order, moment: RetentionCheck): Order {
   const { customerName: _name, customerPhone: _phone, note: _note, guestOf: _host, invoice, ...rest } = order
-  // An import remembers the note that it has changed.
+  // An import keeps the previous value of a note that it changed.
   const brought = order.brought && { brought: { ...order.brought, before: order.brought.before && {} } }
   const erased = { ...rest, ...brought, erasedAt: order.erasedAt ?? moment.at }
   if (!invoice) return erased
@@ -44,9 +44,9 @@ export function nameless(order: Order, moment: RetentionCheck): Order {
 }
 
 /**
- * Takes the names off a stored order and deletes its messages, unless it has changed since it was read.
- * @param buyer the username that the order and its index have afterwards
- * @returns whether it was done
+ * Removes the names from a stored order and deletes its messages, unless the order has changed since it was read.
+ * @param buyer the username to assign to the order and its index
+ * @returns whether it succeeded
  */
 export async function makeNameless(
   connection: Connection,
@@ -68,7 +68,7 @@ export async function makeNameless(
   return (await connection.txn(packed({ compare: [kv, ...mail].map(asRead), success }))).succeeded
 }
 
-/** The orders without a customer record that have a name typed on them. It reads all orders, and parses only these. */
+/** The orders that have a typed name but no customer record. Reads all orders, but parses only these. */
 export async function* withTypedNames(connection: Connection): AsyncGenerator<OrderRecord> {
   const where = ({ value }: KeyValue) => /"(customerName|customerPhone|note|invoice)":/.test(value)
   for await (const record of allOrders(connection, { where })) {
@@ -77,6 +77,6 @@ export async function* withTypedNames(connection: Connection): AsyncGenerator<Or
   }
 }
 
-/** Tells the reporting copies and the backups that they must forget what was deleted. */
+/** Signals to the reporting copies and the backups that they must purge the deleted data. */
 export const erasedMark = (at: string): Op =>
   put(keyspace.config.erased.key(), keyspace.config.erased.encode({ at }))

@@ -1,10 +1,10 @@
 import type { Uses } from '../../terminal/uses'
 import type { Directory } from './directory'
 
-/** Another service provides this when the terminal is wired. */
+/** Provided by another service when the terminal is wired up. */
 interface Passwords {
   hash(password: string): Promise<string>
-  /** Whether an import made this hash with less work. */
+  /** Whether this is a low-cost hash created by an import. */
   isQuickHash(passwordHash: string | undefined): boolean
   /** @throws Refusal `SIGN_IN_PAUSED` */
   fits(login: string, passwordHash: string | undefined, password: string): Promise<boolean>
@@ -14,8 +14,8 @@ export interface CustomersOptions extends Uses<'connection' | 'auditLog' | 'cloc
   passwords: Passwords
 }
 
-/** What the parts of this service share. */
+/** The dependencies shared by the parts of this service. */
 export interface CustomerDependencies extends CustomersOptions {
-  /** Reads all customers at the first call. */
+  /** Reads all customers on the first call. */
   directory(): Promise<Directory>
 }

@@ -3,7 +3,7 @@ import type { Compare, Connection, KeyValue, Op } from '../../cluster/etcd/model
 import { remove } from '../../cluster/etcd/txn'
 import { allKinds, keyspace, outboxKey, prefixEnd } from '../../data/keyspace'
 
-/** The kinds of keys that belong to a customer, beside their record and their orders. */
+/** The kinds of keys that belong to a customer, apart from their record and their orders. */
 export const personalKinds = allKinds.filter(({ traits }) => traits.person === 'in-key')
 
 const personalPrefixes = (usernames: readonly string[]) =>
@@ -16,7 +16,7 @@ export async function personalKeys(
   return (await Promise.all(personalPrefixes(usernames).map(prefix => allUnder(connection, prefix)))).flat()
 }
 
-/** The compares that none of these keys exists. */
+/** Comparisons that fail if any of these keys exists. */
 export const noPersonalKeys = (usernames: readonly string[]): Compare[] =>
   personalPrefixes(usernames).map(key => ({
     key,
@@ -26,11 +26,11 @@ export const noPersonalKeys = (usernames: readonly string[]): Compare[] =>
     revision: 0,
   }))
 
-/** The messages about an order. They may have an address that was typed. */
+/** The messages about an order. They may contain a manually entered address. */
 export const mailAbout = (connection: Connection, orderId: string): Promise<KeyValue[]> =>
   allUnder(connection, keyspace.mail.prefix(orderId))
 
-/** Deletes a key, and for a message its entry in the outbox. */
+/** Deletes a key and, if it is a message, its outbox entry. */
 export function removal({ key, value }: KeyValue): Op[] {
   const message = keyspace.mail.parts(key) && keyspace.mail.decode(value)
   const entry = message?.ok ? outboxKey(message.value) : undefined

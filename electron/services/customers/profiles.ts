@@ -26,9 +26,9 @@ import {
 
 /** Reads and edits one customer, without the directory. */
 export interface Profiles extends Service<'customerRecords', 'read' | 'change' | 'setConsent'> {
-  /** It has the staff's `notes`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
+  /** Includes the staff `notes`. @throws Refusal `NOT_FOUND`, including for an erased customer */
   profile(username: string): Promise<Profile>
-  /** Makes a customer the promoter of a presenter, or with `undefined` an ordinary customer again. */
+  /** Links a customer to a promoter, or makes them an ordinary customer again if `presenter` is undefined. */
   setPresenter(by: Actor, request: { username: string; presenter: string | undefined }): Promise<Profile>
 }
 
@@ -42,7 +42,7 @@ function checkedAddress(fields: AddressFields) {
 export function createProfiles(parts: CustomerDependencies): Profiles {
   const { connection, clock } = parts
 
-  /** The writes that keep an address for its owner, and free the one before. */
+  /** The writes that reserve an address for its owner and release the previous one. */
   async function addressMoved({ username, email: before }: User, email: string | undefined) {
     await requireFree(parts, email, username)
     const [from, to] = [before, email].map(one => one && addressKey(one))
@@ -71,7 +71,7 @@ export function createProfiles(parts: CustomerDependencies): Profiles {
       const fields = Object.keys(wanted)
       if (fields.length === 0) return undefined
       const address = 'email' in wanted ? await addressMoved(user, wanted.email) : { success: [] }
-      // The staff vouch for the address, but not for whoever chose the password.
+      // Staff vouch for the address, but not for the person who chose the password.
       const vouched = wanted.email && user.unconfirmed && { unconfirmed: undefined, passwordHash: undefined }
       const doubles = changeDouble ? (await withDoubles(connection, person)).slice(1) : []
       return {
@@ -128,7 +128,7 @@ export function createProfiles(parts: CustomerDependencies): Profiles {
         by,
         username,
         ({ consents }) =>
-          // A repeated no gets today's date, so that it outweighs a yes on a double.
+          // A repeated opt-out gets today's date, so that it overrides a consent on a duplicate.
           isGiven && consents?.[purpose]?.isGiven ? {} : { consents: { ...consents, [purpose]: answer } },
         isGiven ? undefined : double => noPassedDown(double, purpose, answer),
       )

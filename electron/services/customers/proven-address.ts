@@ -20,23 +20,23 @@ import {
 } from './records'
 
 /**
- * Gives an address to somebody who has proved that they read its mail. The records that had the address become one
- * customer, and no password but the reader's opens it.
- * Both changes throw the Refusals `EMAIL_TAKEN`, `ACCOUNT_MERGED`, `ACCOUNT_DISABLED`, `TOO_MANY_LINKED` and `EDITED_MEANWHILE`.
+ * Assigns an email address to the person who has proved that they own it. The records with that address are merged into
+ * one customer, and only that person's password gives access to it. Both changes throw the Refusals `EMAIL_TAKEN`,
+ * `ACCOUNT_MERGED`, `ACCOUNT_DISABLED`, `TOO_MANY_LINKED` and `EDITED_MEANWHILE`.
  */
 export interface ProvenAddresses {
-  /** The username of the customer whom `claimAddress` would open. */
+  /** The username of the customer that `claimAddress` would give access to. */
   knownAt(email: string): Promise<string | undefined>
-  /** For a reader who is signed in. @throws Refusal `NOT_SIGNED_IN` if the account has another password by now */
+  /** For an owner who is signed in. @throws Refusal `NOT_SIGNED_IN` if the account's password has since changed */
   takeAddress(email: string, account: { username: string; passwordMark: string }): Promise<Profile>
-  /** For a reader who chooses a password. `name` replaces the record's. @throws Refusal `NOT_FOUND` */
+  /** For an owner who is choosing a password. `name` replaces the name on the record. @throws Refusal `NOT_FOUND` */
   claimAddress(email: string, reader: { password: string; name?: string | undefined }): Promise<Profile>
 }
 
 export function createProvenAddresses(parts: CustomerDependencies): ProvenAddresses {
   const { connection, passwords } = parts
 
-  /** `holder` is the record with the address. It is the `owner`'s own, or a double of theirs. */
+  /** `holder` is the record with the address: either the `owner`'s own record or one of its duplicates. */
   async function recordsAt(email: string) {
     const keys = [addressKey(email), unconfirmedKey(email)]
     const compare = await Promise.all(
@@ -50,7 +50,7 @@ export function createProvenAddresses(parts: CustomerDependencies): ProvenAddres
   }
   type Records = Awaited<ReturnType<typeof recordsAt>>
 
-  /** @param fields what changes on `kept` beside its address */
+  /** @param fields other changes to `kept`, apart from its address */
   async function unite(email: string, at: Records, kept: PersonRecord, fields: Partial<User>) {
     const { username, email: before, doubles = [] } = kept.user
     const other = (record: PersonRecord | undefined) => (record?.kv.key === kept.kv.key ? undefined : record)
@@ -77,7 +77,7 @@ export function createProvenAddresses(parts: CustomerDependencies): ProvenAddres
         changed(kept, { ...filled, ...fields, ...linked, email, unconfirmed: undefined }),
         ...(owner ? [changed(owner, { ...given, ...asDouble })] : []),
         ...(double ? [changed(double, { email: undefined })] : []),
-        // A stranger may have typed its details, so it gives none.
+        // A stranger may have entered this record's details, so none are copied.
         ...(registrant
           ? [changed(registrant, { ...asDouble, gave: { to: username, fields: [], replaced: {} } })]
           : []),
@@ -89,7 +89,7 @@ export function createProvenAddresses(parts: CustomerDependencies): ProvenAddres
     }
   }
 
-  /** A merge may be mistaken, so a double's address opens only a customer who has no other way in. */
+  /** A merge may be a mistake, so a duplicate's address only gives access to a customer who has no other way to sign in. */
   function requireOwnAddress({ holder, owner }: Records) {
     if (holder !== owner && (holder?.user.passwordHash || owner?.user.email || owner?.user.passwordHash))
       throw new Refusal('ACCOUNT_MERGED', {})
@@ -129,7 +129,7 @@ export function createProvenAddresses(parts: CustomerDependencies): ProvenAddres
         const at = await recordsAt(email)
         requireOwnAddress(at)
         const kept = found(at.owner ?? at.registrant, 'customer', '')
-        // The venue would otherwise ring a stranger about her tickets.
+        // Drop the unconfirmed phone number, or the venue might ring a stranger about the customer's tickets.
         const typed = kept.user.unconfirmed && { phone: undefined }
         return unite(email, at, kept, { passwordHash, ...typed, ...(name && { name }) })
       })

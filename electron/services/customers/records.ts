@@ -17,7 +17,10 @@ export interface PersonRecord {
   user: User
 }
 
-/** How many records a household, or a customer with their doubles, may have. One transaction writes them all. */
+/**
+ * The maximum number of records in a household, or for a customer and their duplicates. They are all written in one
+ * transaction.
+ */
 export const linkedAtMost = 12
 
 export const profileOf = (user: User): Profile => profile.parse(user)
@@ -31,7 +34,7 @@ export const buyerOf = ({ username, name, email, phone, language, accessNeeds }:
   ...(accessNeeds && { accessNeeds }),
 })
 
-/** The record of exactly this username; undefined if it is nobody's, or a member of the staff's. */
+/** The record with exactly this username; undefined if there is none or it belongs to a staff member. */
 export async function recordOf(connection: Connection, username: string): Promise<PersonRecord | undefined> {
   const kv = await connection.get(keyspace.user.key(username))
   const user = kv && keyspace.user.read(kv)
@@ -43,7 +46,7 @@ export async function recordsOf(connection: Connection, usernames: readonly stri
   return records.filter(record => record !== undefined)
 }
 
-/** The record that stands for this username now: its own, or the one that it was merged into. */
+/** Resolves a username to its current record: its own, or the one that it was merged into. */
 export async function personOf(connection: Connection, username: string): Promise<PersonRecord | undefined> {
   let record = await recordOf(connection, username)
   for (let links = 0; record?.user.mergedInto !== undefined && links < linkedAtMost; links++)
@@ -57,13 +60,13 @@ export async function buyerNamed(connection: Connection, username: string): Prom
   return record && !record.user.erasedAt ? buyerOf(profileOf(await reachable(connection, record))) : undefined
 }
 
-/** As `personOf`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
+/** Like `personOf`. @throws Refusal `NOT_FOUND`, including for an erased customer */
 export async function livingPerson(connection: Connection, username: string): Promise<PersonRecord> {
   const record = await personOf(connection, username)
   return found(record?.user.erasedAt ? undefined : record, 'customer', username)
 }
 
-/** A record, followed by all that were merged into it. */
+/** A record, followed by all records merged into it. */
 export async function withDoubles(connection: Connection, record: PersonRecord): Promise<PersonRecord[]> {
   const all = [record]
   for (const { user } of all)
@@ -71,7 +74,7 @@ export async function withDoubles(connection: Connection, record: PersonRecord):
   return all
 }
 
-/** A customer, with a double's email address if they have none themselves. */
+/** A customer, with a duplicate's email address if they have none of their own. */
 export async function reachable(connection: Connection, record: PersonRecord): Promise<User> {
   const all = record.user.email ? [] : await withDoubles(connection, record)
   return withEmail(
@@ -80,7 +83,7 @@ export async function reachable(connection: Connection, record: PersonRecord): P
   )
 }
 
-/** The records that this one was merged into, the nearest first. */
+/** The records that this one was merged into, nearest first. */
 export async function recordsAbove(connection: Connection, record: PersonRecord): Promise<PersonRecord[]> {
   const all = [record]
   for (const { user } of all)
@@ -89,7 +92,7 @@ export async function recordsAbove(connection: Connection, record: PersonRecord)
   return all.slice(1)
 }
 
-/** Who shares a household with any of one customer's records. */
+/** The people who share a household with any of a customer's records. */
 export function housematesOf(connection: Connection, records: readonly PersonRecord[]) {
   const members = new Set(records.flatMap(({ user }) => user.household ?? []))
   return recordsOf(
@@ -107,20 +110,20 @@ export const asRead = ({ key, modRevision }: KeyValue): Compare => unchanged(key
 export const changed = ({ kv }: PersonRecord, fields: Partial<User>): Op =>
   put(kv.key, keyspace.user.encode({ ...keyspace.user.edit(kv), ...fields }))
 
-/** A list of usernames without some. An empty list is not stored. */
+/** Removes usernames from a list. An empty list is not stored. */
 export function without(usernames: readonly string[] | undefined, gone: readonly string[]) {
   const left = usernames?.filter(username => !gone.includes(username))
   return left?.length ? left : undefined
 }
 
-/** An audit record stays for good, so it does not name a customer whose username may be made from their name. */
+/** Audit records are permanent, so they omit a username that may be derived from the customer's name. */
 export function entryAbout(username: string, by: Actor, action: AuditAction): AuditLogEntry {
   if (isGenerated(username)) return { actor: by.username, subject: keyspace.user.key(username), ...action }
   const actor = by.username === username ? 'customer' : by.username
   return { actor, subject: keyspace.user.prefix(), ...action }
 }
 
-/** A transaction that holds only while the records that were `read` are unchanged. */
+/** A transaction that commits only if the records in `read` are unchanged. */
 interface Writing {
   read: readonly PersonRecord[]
   compare?: readonly Compare[]
@@ -129,9 +132,9 @@ interface Writing {
 }
 
 /**
- * Changes several records at once, with an audit record.
- * @param plan is called again when another till was faster. It returns nothing when all is as wanted already.
- * @throws Refusal `EDITED_MEANWHILE`, and those of `plan`
+ * Changes several records atomically, with an audit record.
+ * @param plan called again after losing a race with another till. Returns undefined if there is nothing to change.
+ * @throws Refusal `EDITED_MEANWHILE`, and any thrown by `plan`
  */
 export async function writeRecords({ auditLog }: EditOptions, plan: () => Promise<Writing | undefined>) {
   for (let tries = 0; tries < editTries; tries++) {

@@ -17,16 +17,16 @@ import { erasedMark, isOpen, type RetentionCheck, makeNameless, withTypedNames }
 import type { CustomerDependencies } from './options'
 import { asRead, changed, type PersonRecord, recordOf } from './records'
 
-/** Lets names go by themselves. */
+/** Erases names automatically when their retention period expires. */
 export interface Retaining extends Service<'customerRecords', 'retention' | 'setRetention'> {
   /**
-   * Erases what is due, unless a till has looked already today. Each write compares what was read, so nobody is erased
-   * twice, and nobody who has come back meanwhile.
+   * Erases everything that is due, unless a till has already run today's sweep. Each write is a compare-and-swap, so no
+   * customer is erased twice, or after returning in the meantime.
    */
   eraseDue(by: Actor, signal?: AbortSignal): Promise<void>
 }
 
-/** The last time at which an order shows that its customer was here, or will be. */
+/** The customer's latest visit, past or future, according to this order. */
 const lastVisit = ({ startedAt, steps = [], lines }: Order): number =>
   [startedAt, ...steps.map(({ at }) => at), ...lines.map(({ eventStart }) => eventStart)].reduce(
     (last, at) => Math.max(last, Date.parse(at)),
@@ -42,7 +42,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
   const { connection, log } = parts
   const { retention, swept } = keyspace.config
 
-  /** What cannot be read, or was written by a newer release, must not keep the other names from going. */
+  /** A record that is unreadable or from a newer release must not prevent the other names from being erased. */
   function skip(error: unknown): void {
     if (error instanceof ClusterFailure) throw error
     log.warn(
@@ -51,7 +51,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
     )
   }
 
-  /** @returns whether this till is the first to look today */
+  /** @returns whether this till is the first to run today's sweep */
   async function takesTheDay(day: string): Promise<boolean> {
     const kv = await connection.get(swept.key())
     if (kv && swept.read(kv).day === day) return false
@@ -59,7 +59,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
     return (await connection.txn({ compare, success: [put(swept.key(), swept.encode({ day }))] })).succeeded
   }
 
-  /** The keys sort by the invoices' dates, so the first ones are due first. */
+  /** The keys sort by invoice date, so the earliest due come first. */
   async function dueInvoices({ at, retention: rule }: RetentionCheck) {
     const from = keyspace.keptInvoice.prefix()
     const { kvs } = await connection.range(from, prefixEnd(from), { limit: 5_000, keysOnly: true })
@@ -86,7 +86,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
     const person = await recordOf(connection, username)
     if (!person || !isOrdinary(person.user)) return true
     const all = await dossierOf(connection, person)
-    // Somebody on a waiting list has not stayed away.
+    // A customer on a waiting list is still active.
     if (all.others.some(({ key }) => keyspace.wish.parts(key))) return true
     const own = all.records.flatMap(({ user }) => [
       ...(user.createdAt ? [user.createdAt] : []),
@@ -94,7 +94,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
     ])
     const seen = [...own.map(Date.parse), ...all.current.map(lastVisit)]
     if (seen.length === 0) {
-      // A till of 0.9.0 stores no date, so the months count from today.
+      // A 0.9.0 till stores no date, so the retention period starts today.
       const success = [changed(person, { createdAt: moment.at })]
       return (await connection.txn({ compare: [asRead(person.kv)], success })).succeeded
     }
@@ -114,7 +114,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
       }
   }
 
-  /** The buyers who have bought since then, by the index alone. It spares reading the orders of most customers. */
+  /** The customers who have bought anything since this time. Uses only the index, which avoids reading most customers' orders. */
   async function buyersSince(since: number): Promise<Set<string>> {
     const buyers = new Set<string>()
     for await (const { kvs } of connection.pages(keyspace.purchase.prefix()))
@@ -177,6 +177,6 @@ export function createRetention(parts: CustomerDependencies): Retaining {
   }
 }
 
-/** A double goes with its customer, and a promoter does business with the venue without buying. */
+/** A duplicate is erased with its customer, and a promoter does business with the venue without buying. */
 const isOrdinary = ({ erasedAt, mergedInto, presenter }: PersonRecord['user']) =>
   (erasedAt ?? mergedInto ?? presenter) === undefined

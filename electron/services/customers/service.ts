@@ -14,8 +14,8 @@ import { buyerOf, personOf, reachable } from './records'
 import { createRetention, type Retaining } from './retention'
 
 /**
- * The people who buy here. No answer ever carries a hash. A method that is given the username of a record that was
- * merged works on the customer who has that record now.
+ * The venue's customers. Responses never include a hash. Given the username of a merged record, a method acts on the
+ * customer that it was merged into.
  */
 export interface Customers
   extends CustomerAccounts,
@@ -27,9 +27,9 @@ export interface Customers
     Retaining,
     Service<'customerRecords', 'list' | 'consenting'>,
     Service<'customers', 'likelyDoubles'> {
-  /** By the beginnings of the words of name, email, telephone number or username. */
+  /** Matches word prefixes in the name, email, phone number or username. */
   find(text: string, limit: number): Promise<BuyerName[]>
-  /** The people behind usernames. Those who are erased or unknown are left out. */
+  /** Looks up people by username. Erased and unknown people are omitted. */
   named(usernames: Iterable<string>): Promise<Map<string, BuyerName>>
   close(): void
 }
@@ -45,7 +45,7 @@ export function createCustomers(options: CustomersOptions): Customers {
   }
   const parts: CustomerDependencies = { ...options, directory }
 
-  /** A member of the staff can be a buyer, too. */
+  /** A staff member can also be a buyer. */
   const read = async (username: string): Promise<BuyerName | undefined> => {
     const kv = await connection.get(keyspace.user.key(username))
     const decoded = kv && keyspace.user.decode(kv.value)

@@ -5,9 +5,9 @@ import { withDetailsOf, withoutDetailsOf } from './merged-details'
 import { asRead, changed, type PersonRecord, recordOf, recordsAbove } from './records'
 
 /**
- * A till of 0.10.0 merges and splits by the link alone. This lets details and consents follow, as if this release had
- * done it, so that all who read a customer need only the kept record. The audit trail has the merge already.
- * @throws the first failure, after it has tried all records
+ * A 0.10.0 till writes only the link when it merges or splits. This updates the details and consents as the current
+ * release would, so that readers need only the kept record. The merge is already in the audit trail.
+ * @throws the first failure, after trying all records
  */
 export async function finishMerges({ connection, replica }: Uses<'connection' | 'replica'>): Promise<void> {
   const usernames = [...replica.state.unfinishedMerges]
@@ -18,7 +18,7 @@ export async function finishMerges({ connection, replica }: Uses<'connection' | 
         const double = await recordOf(connection, username)
         const plan = double && (await finish(connection, double))
         if (!plan) continue
-        // If a record has changed meanwhile, the next call tries again.
+        // If a record has changed in the meantime, the next call retries.
         await connection.txn({
           compare: plan.read.map(({ kv }) => asRead(kv)),
           success: plan.read.map((one, at) => changed(one, { ...plan.users[at] })),
@@ -31,19 +31,19 @@ export async function finishMerges({ connection, replica }: Uses<'connection' | 
 
 const usersIn = (records: readonly PersonRecord[]) => records.map(({ user }) => user)
 
-/** Takes back what a record gave to a customer whose double it no longer is. */
+/** Reverts a record's contributions to a customer that it is no longer merged into. */
 async function takenBack(connection: Connection, double: PersonRecord) {
   const { gave, mergedInto } = double.user
   if (!gave?.to || gave.to === mergedInto) return undefined
   const chain = await recordsAbove(connection, { ...double, user: { ...double.user, mergedInto: gave.to } })
-  // The two may have been merged the other way round since.
+  // The two may since have been merged the other way round.
   const own = chain.findIndex(({ kv }) => kv.key === double.kv.key)
   const above = own < 0 ? chain : chain.slice(0, own)
   const users = [{ gave: undefined }, ...withoutDetailsOf(double.user, usersIn(above))]
   return { read: [double, ...above], users }
 }
 
-/** Gives what a double has not given yet, unless an erasure is at work on the customer. */
+/** Copies a duplicate's outstanding details, unless the customer is being erased. */
 async function given(connection: Connection, double: PersonRecord) {
   if (double.user.gave?.to) return undefined
   const above = await recordsAbove(connection, double)

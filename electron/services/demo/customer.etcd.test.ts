@@ -4,9 +4,9 @@ import { nextCustomer } from './customer'
 
 const venue = venueForEachTest({ floor: 11 })
 
-it('leaves ten standing places, also where the seats would allow a larger party', async () => {
+it('leaves ten standing places, even if the seats would allow a larger party', async () => {
   const { replica } = await venue.start('T01')
-  // The first draw is the party's size, which is four here. The later draws choose the ticket type.
+  // The first random number sets the party size, which is four here. Later ones choose the ticket type.
   const asked = [0, 0.99].map(choice => {
     const draws = [0.99]
     const random = () => draws.shift() ?? choice

@@ -4,13 +4,16 @@ import type { PlaceSelection } from '#shared/selling/contract'
 import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf } from '../../data/replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
-/** She leaves a tenth of each venue, and at least this many places, to the person at the counter. */
+/**
+ * The simulated cashier leaves a tenth of each event's capacity, and at least this many places, for the person at the
+ * counter.
+ */
 const leftAtLeast = 20
 /** She also leaves this many places of each ticket type. */
 const leftOfType = 10
-/** How many of her customers want the event that is in view. */
+/** The share of her customers who want the event currently on screen. */
 const shareInView = 0.8
-/** The others want one of this many next events. */
+/** The rest choose from this many upcoming events. */
 const nextEvents = 6
 
 export interface DemoCustomer {
@@ -21,8 +24,8 @@ export interface DemoCustomer {
 }
 
 /**
- * What her next customer asks for; undefined when no event has places to spare.
- * @param random gives a number in [0, 1)
+ * Her next customer's request; undefined if no event has places to spare.
+ * @param random returns a number in [0, 1)
  */
 export function nextCustomer(
   state: Readonly<ReplicaState>,
@@ -43,7 +46,7 @@ export function nextCustomer(
   return event && oneOf(event.wishes)
 }
 
-/** Up to `most` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
+/** Up to `most` places of each ticket type on sale, at its first price that is neither free nor a group price. */
 function entriesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): DemoCustomer[] {
   const event = inventory.event?.value
   return [...inventory.ticketTypes.values()].flatMap(({ value: type }): DemoCustomer[] => {

@@ -3,7 +3,7 @@ import type { Unattended } from '../selling'
 
 export const cashier = { username: 'second.cashier', name: 'Róisín Furlong', role: 'cashier' } as const
 
-/** Her terminal. It runs in the till's process, with its own id, ledger, journal and tray. */
+/** The simulated cashier's terminal. It runs in the till's process, with its own id, sequences, journal and tray. */
 export interface DemoDesk extends Unattended {
   drawers: Service<
     'drawers',

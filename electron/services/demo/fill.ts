@@ -11,25 +11,25 @@ import type { TerminalParts } from '../../terminal/uses'
 const seed = 1
 
 /**
- * @returns how many users it made
- * @throws Refusal `ALREADY_SET_UP` when the cluster has data of its own.
+ * @returns the number of users created
+ * @throws Refusal `ALREADY_SET_UP` if the cluster already has data.
  */
 export async function fillWithDemo(terminal: TerminalParts, status: StatusBoard): Promise<number> {
   const { connection, replica, clock, log } = terminal
   if (settingOf(replica.state, 'demo')?.users.length) return 0
-  // Loaded on demand: a cluster needs the demo's texts and seat plans only once.
+  // Loaded on demand, because a cluster needs the demo's texts and seating plans only once.
   const { demoAdmin, loadDemo } = await import('./venue')
   const loaded = await loadDemo({ connection, now: clock.now(), seed, log, onProgress: status.starting })
   if (loaded.outcome === 'not-empty') throw new Refusal('ALREADY_SET_UP', {})
   const marked = await connection.get(keyspace.config.demo.key())
   if (marked) await replica.reached(marked.modRevision)
-  // Like every new venue, it starts at this release's level.
+  // Like every new venue, the demo starts at this release's format version.
   await raiseFor(terminal, demoAdmin, releaseFormatVersion)
   await keepLaterReservations(terminal)
   return loaded.outcome === 'loaded' ? loaded.users : 0
 }
 
-/** This rule needs the raised level, so it cannot come with the rest of the venue. */
+/** This rule needs the upgraded format version, so it cannot be loaded with the rest of the venue. */
 async function keepLaterReservations({ connection, replica }: TerminalParts) {
   if (venueFormatVersion(replica.state) < formatVersions.changes) return
   const { audience } = keyspace.config

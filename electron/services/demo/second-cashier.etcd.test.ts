@@ -12,7 +12,7 @@ import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { createSecondCashier } from './second-cashier'
 import type { DemoPace } from './work'
 
-/** With its twenty seats the venue has 50 places, of which she must leave 20. */
+/** Including its twenty seats, the venue has 50 places, of which the simulated cashier must leave 20. */
 const venue = venueForEachTest({ floor: 30 })
 const nora = { username: 'nora' }
 const quick = { decidingMs: 0, betweenMs: 0, customers: 200 }
@@ -23,7 +23,7 @@ async function markAsDemo() {
   await venue.keys.txn({ compare: [], success: [put(demo.key(), value)] })
 }
 
-/** @returns her terminal, and a function that does what a start of the application does for her */
+/** @returns her terminal, and a function that simulates an application start-up for her */
 async function atSecondTill() {
   const till = await venue.start('T02', { version: '0.11.0' })
   const desk = { ...till, terminalId: till.id, clock: systemClock, log: quietLog }
@@ -38,7 +38,7 @@ async function atSecondTill() {
 const closings = async () => (await venue.all(keyspace.closing.prefix())).map(keyspace.closing.read)
 const eventually = <T>(look: () => T) => expect.poll(look, { timeout: 60_000 })
 
-it('is refused in a real venue, and writes nothing there', async () => {
+it('is refused in a real venue, and writes nothing', async () => {
   const cashier = (await atSecondTill()).start(quick)
   const before = await venue.all('')
   await expect(cashier.turn(nora, { isOn: true })).rejects.toMatchObject({ code: 'DEMONSTRATION_ONLY' })
@@ -46,7 +46,7 @@ it('is refused in a real venue, and writes nothing there', async () => {
   expect(await venue.all('')).toEqual(before)
 })
 
-it('sells beside an open basket and tray, leaves the last places, and closes her shift without a difference', async () => {
+it('sells alongside an open basket and tray, leaves the last places, and closes her shift with no discrepancy', async () => {
   await markAsDemo()
   const counter = await venue.start('T01')
   await counter.drawers.open(
@@ -76,7 +76,7 @@ it('sells beside an open basket and tray, leaves the last places, and closes her
   expect(await tray()).toEqual(before)
 })
 
-it('gives back what she holds when she is switched off, and is off after a start, which closes her shift', async () => {
+it('releases her holds when switched off, and is off after a restart, which closes her shift', async () => {
   await markAsDemo()
   const { start, row } = await atSecondTill()
   const slow = start({ ...quick, decidingMs: 600_000 })

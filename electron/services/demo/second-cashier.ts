@@ -13,7 +13,7 @@ import { type DemoPace, usualPace, work } from './work'
 
 export type { DemoDesk } from './desk'
 
-/** The demo's second cashier. She is off at each start. */
+/** The demo's simulated second cashier. She is always off at start-up. */
 export interface SecondCashier extends Service<'secondCashier', 'turn'> {
   /** Her state. She prefers `eventInView` until `left` aborts. @throws Refusal `DEMONSTRATION_ONLY` */
   watch(eventInView: string | undefined, left: AbortSignal | undefined): ObservableState<SecondCashierState>
@@ -21,7 +21,7 @@ export interface SecondCashier extends Service<'secondCashier', 'turn'> {
 }
 
 interface SecondCashierOptions extends TerminalParts {
-  /** Her terminal, opened at its first use. */
+  /** Her terminal, opened on first use. */
   desk(): Promise<DemoDesk>
   pace?: DemoPace
 }
@@ -41,7 +41,7 @@ export function createSecondCashier(options: SecondCashierOptions): SecondCashie
     switchedOff.abort()
     state.set({ ...state.state(), isOn: false, stopped })
   }
-  /** Each spell of work waits until the one before has closed its shift. */
+  /** Each spell of work waits until the previous one has closed its shift. */
   const inTurn = (spell: (desk: DemoDesk) => Promise<void>) => {
     const { signal } = closing
     turn = turn
@@ -75,7 +75,7 @@ export function createSecondCashier(options: SecondCashierOptions): SecondCashie
     })
   }
 
-  // The application may have ended while she worked.
+  // The application may have exited while she was working.
   if (shiftsOf(options).length > 0) inTurn(async () => {})
 
   return {
@@ -102,7 +102,7 @@ export function createSecondCashier(options: SecondCashierOptions): SecondCashie
   }
 }
 
-/** Makes her a member of staff, so that reports name her. She has no password, so nobody signs in as her. */
+/** Adds her as a staff member, so that her name appears in reports. She has no password, so no one can sign in as her. */
 async function employ(options: TerminalParts, by: Actor): Promise<void> {
   const { username, name, role } = cashier
   const edit = { kind: keyspace.user, key: keyspace.user.key(username), by, what: name }

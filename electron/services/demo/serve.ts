@@ -14,7 +14,7 @@ export const newSale = (): DemoSaleIds => ({ basketId: newId(), orderId: newId()
 
 /**
  * Holds a customer's places, and sells them for cash once `decided` resolves.
- * @throws Refusal, ClusterFailure, and what `decided` rejects with. Call `clearUp` then.
+ * @throws Refusal, ClusterFailure, or the rejection of `decided`. The caller must then call `clearUp`.
  */
 export async function serve(
   { selling, replica }: DemoDesk,
@@ -36,8 +36,8 @@ export async function serve(
 }
 
 /**
- * Ends a sale that was interrupted, and frees its places.
- * @returns whether it was made after all
+ * Cleans up an interrupted sale and releases its places.
+ * @returns whether the sale went through after all
  */
 export async function clearUp({ selling }: DemoDesk, { basketId, orderId }: DemoSaleIds): Promise<boolean> {
   const isMade = (await selling.settle(orderId)) !== undefined

@@ -7,10 +7,10 @@ import type { Uses } from '../../terminal/uses'
 import { venueToday } from '../../terminal/venue-day'
 import { cashier, type DemoDesk } from './desk'
 
-/** Far from the trays that the counter suggests to a person. */
+/** Well above the tray numbers that the counter suggests to real users. */
 const firstTray = 9
 
-/** Her open shifts in this till's process. Another till of the demo may have her at work too. */
+/** The simulated cashier's open shifts in this till's process. She may also be running on another demo till. */
 export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>): Shift[] {
   const isHere = ({ stints }: Shift) =>
     hostOf(state, stints[0]?.terminalId ?? '') === hostOf(state, terminalId)
@@ -19,7 +19,7 @@ export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 't
   )
 }
 
-/** Opens a shift for her, unless today's is in her till. Her customers pay exactly, so she needs no float. */
+/** Opens a shift for her, unless her till already has one for today. Her customers pay exact cash, so she needs no float. */
 export async function beInShift(desk: DemoDesk): Promise<void> {
   const { state } = desk.replica
   const today = venueToday(state, desk.clock)
@@ -30,7 +30,7 @@ export async function beInShift(desk: DemoDesk): Promise<void> {
   await desk.drawers.open(cashier, { operationId: newId(), drawer, floatMinor: 0 })
 }
 
-/** Counts and closes each shift of hers, with its Z report. */
+/** Counts and closes each of her shifts, producing its Z report. */
 export async function closeShifts(desk: DemoDesk): Promise<void> {
   await caughtUp(desk)
   for (const open of shiftsOf(desk)) {

@@ -12,27 +12,27 @@ export interface DemoPace {
   /** How long a customer's places are held, so that other tills see them change twice. */
   decidingMs: number
   betweenMs: number
-  /** After so many she stops, in case the switch was forgotten. */
+  /** She stops after this many customers, in case she was left switched on by mistake. */
   customers: number
 }
 
 export const usualPace: DemoPace = { decidingMs: 1_500, betweenMs: 1_000, customers: 200 }
 
-/** So many customers in a row without a sale are no chance. */
+/** This many consecutive failed sales cannot be a coincidence. */
 const failuresInARow = 20
 
 interface Spell {
   pace: DemoPace
   /** Aborts when she is switched off. */
   off: AbortSignal
-  /** Aborts when the application ends. Her next start clears up what is left then. */
+  /** Aborts when the application exits. Anything left over is cleaned up at her next start. */
   closing: AbortSignal
   inView(): string[]
   onSold(sale: NonNullable<SecondCashierState['last']>): void
 }
 
 /**
- * Serves one customer after another. She waits while the cluster does not answer.
+ * Serves one customer after another, waiting while the cluster is unreachable.
  * @returns why she stopped; undefined if she was switched off
  */
 export async function work(desk: DemoDesk, spell: Spell): Promise<StoppedBecause | undefined> {

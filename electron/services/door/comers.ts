@@ -8,24 +8,24 @@ import { verifyTicket } from '../codes'
 import { strayCodeId } from '../orders'
 import { clockSlackMs, type DoorList } from './list'
 
-/** One person at the door, and what the list says of their ticket. */
+/** One person at the door, and their ticket's status on the list. */
 export interface Comer extends Pick<DoorVerdict, 'doubt' | 'isUnlisted' | 'isWithdrawn'> {
   orderId?: string | undefined
-  /** Absent if what they showed is no ticket of this venue. */
+  /** Absent if the code presented is not a ticket for this venue. */
   holds?: { eventId: string; ticketId: string; paper?: TicketIssue }
   ticket?: ListedTicket | undefined
   flaw?: DoorResult | undefined
-  /** The tickets that have no barcode but the one that was shown. */
+  /** The other tickets that have only the presented barcode. */
   companions?: readonly ListedTicket[] | undefined
-  /** What they showed, if the list does not know it. It may be the old barcode of an order that the list lacks. */
+  /** The code presented, if it is not on the list. It may be the old barcode of an unlisted order. */
   unknown?: readonly string[]
-  /** Stands for a code that is not the venue's own, whether the list knows it or not. */
+  /** Identifies a code that this venue did not issue, whether or not it is on the list. */
   codeId?: string
 }
 
 /**
- * Looks people of one order up in the list as it is now.
- * @param isFresh their order was read from the cluster a moment ago
+ * Looks up the people of one order in the current list.
+ * @param isFresh whether their order has just been read from the cluster
  */
 export type Comers = (isFresh: boolean) => Comer[]
 
@@ -50,10 +50,10 @@ export const byName =
     })
   }
 
-/** Of a scan's readings, the one with the first of these outcomes counts. */
+/** Outcomes in order of precedence, for choosing among a scan's readings. */
 const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
 
-/** Sorts the tickets that one card stands for: first that of a performance which this door serves, and then the guest's next. */
+/** Sorts the tickets that one card represents: first the ticket for a performance at this door, then the customer's next one. */
 function byTurn(list: DoorList, eventId: string | undefined) {
   type Ticket = { eventId: string; gone?: string | undefined }
   const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(performance => performance.eventId)
@@ -84,7 +84,7 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
   const { code, signed } = best
   const { orderId, areaId, slot, issue } = code
   const holderId = holderOnCard(code)
-  // A new till, or one whose key was revoked, may have drawn a key since the list was made.
+  // A new till, or one whose key was revoked, may have generated a key since the list was built.
   const mayBeNewKey = signed !== 'revoked' && keysOf(code.terminalId).every(({ revokedAt }) => revokedAt)
 
   function comerOf(isFresh: boolean): Comer {
@@ -93,7 +93,7 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
       (holderId &&
         order?.tickets.filter(ticket => ticket.card?.holderId === holderId).sort(byTurn(list, served))[0]) ||
       {}
-    // An earlier card is an earlier paper of that ticket.
+    // An earlier issue of the card is treated as an earlier issue of that ticket.
     const paper = card
       ? { ...card.paper, issue: card.paper.issue + issue - card.issue }
       : { eventId: code.eventId, areaId, slot, issue }
@@ -104,9 +104,9 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
     if (!isProven && (isFresh || !(signed === 'ask' || mayBeNewKey))) return { flaw: 'forged' }
     if (flaw && flaw !== 'unlisted') return { ...comer, flaw }
     if (!isProven) return { ...comer, doubt: 'key' }
-    // Only a paid order gets tickets, so a list that calls it unpaid is out of date.
+    // Only paid orders get tickets, so if the list shows the order as unpaid, the list is stale.
     if (!flaw) return order?.isPaid || !isFresh ? comer : { ...comer, flaw: 'unpaid' }
-    // A swap leaves no trace of the old seat. An order or a reprint that the cluster lacks was lost in a restore.
+    // A swap leaves no trace of the old seat. An order or reprint that is missing from the cluster was lost in a restore.
     if (isFresh && order && !ticket) return { ...comer, flaw: 'replaced' }
     const { whole } = list
     const isOlder = whole?.eventIds.includes(eventId) && Date.parse(code.issuedAt) < whole.atMs - clockSlackMs
@@ -118,7 +118,7 @@ export function byCode(list: DoorList, readings: readonly string[], served?: str
 export const isOldCode = (list: DoorList, text: string): boolean =>
   byOldCode(list, [text], undefined, false) !== undefined
 
-/** A ticket from another system has no signature, so only the list makes it valid. */
+/** A ticket from another system has no signature, so it can only be validated against the list. */
 function byOldCode(
   list: DoorList,
   readings: readonly string[],
@@ -162,14 +162,17 @@ function byOldCode(
       companions,
       codeId: strayCodeId(readings[0] ?? ''),
     }
-    // A reservation that has got other seats has no new ticket yet.
+    // A reservation that was moved to other seats has no new ticket yet.
     if (gone === 'replaced' && !order.isPaid && isFresh) return { ...comer, flaw: 'unpaid' }
     return gone || order.isPaid ? comer : { ...comer, ...unpaid(isFresh) }
   }
   return undefined
 }
 
-/** A receipt, a reservation's slip and a guest's code for collecting have the order's number, and an old confirmation has its old one. None of them is a ticket. */
+/**
+ * Receipts, reservation slips and collection codes carry the order number, and an old confirmation carries the old order
+ * number. None of them is a ticket.
+ */
 function byNumber(
   list: DoorList,
   readings: readonly string[],
@@ -183,7 +186,8 @@ function byNumber(
       .replace(/(?<=\d{6})-[A-Z2-7]{8}$/, ''),
   )
   const orders = [...list.orders.values()]
-  // One old order may have become several. Two sellers may also have given two guests one number.
+  // One old order may have been split into several. Two sellers may also have given the same number to different
+  // customers.
   const numbered = orders.filter(({ oldNumber }) => oldNumber && numbers.includes(oldNumber.toUpperCase()))
   const [old] = numbered
     .flatMap(order => order.tickets.map(ticket => ({ ...ticket, order })))

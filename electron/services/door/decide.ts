@@ -7,25 +7,25 @@ import type { DoorScan } from './own-scans'
 /** The entries as they were read, by key. */
 export type DoorKeyValues = ReadonlyMap<string, KeyValue>
 
-/** The door's way to the cluster, once the terminal is up. */
+/** The door's connection to the cluster, once the terminal is up. */
 export interface DoorClusterLink {
   isLive(): boolean
   /** Reads these orders and entries into the list. */
   refresh(orderIds: readonly string[], keys: readonly string[]): Promise<DoorKeyValues>
   /** Reads the orders that have one of these old barcodes into the list. */
   lookUp(codes: readonly string[]): Promise<void>
-  /** Adds the passages to their entries. @returns false if one has changed since `read`; the list then has it */
+  /** Adds the passages to their entries. @returns false if an entry has changed since `read`; the list is then updated with it */
   write(scans: readonly DoorScan[], read: DoorKeyValues): Promise<boolean>
-  /** Hands the waiting scans in soon. */
+  /** Schedules an upload of the pending scans. */
   wake(): void
 }
 
-/** So many entries fit into one transaction. */
+/** The maximum number of entries in one transaction. */
 export const scansAtOnce = 100
 
 /**
- * Judges people, and records those who go through. The cluster has the last word if it answers within `waitMs`.
- * Otherwise the list decides, and the passage has happened: it is handed in later, and never judged again.
+ * Decides whether to let people through, and records those who pass. The cluster is authoritative if it responds within
+ * `waitMs`. Otherwise the local list decides, and the passage is final: it is uploaded later and never re-evaluated.
  */
 export async function decide(
   knowledge: Knowledge,
@@ -42,7 +42,7 @@ export async function decide(
   const late = new Promise<undefined>(resolve => {
     timer = setTimeout(() => resolve(undefined), waitMs)
   })
-  // Handing in meets the same failure again, and logs it.
+  // Ignore errors here: the upload will hit the same failure and log it.
   const inTime = <T>(work: Promise<T>) => Promise.race([late, work.catch(() => undefined)])
 
   try {

@@ -29,7 +29,7 @@ const { eventId } = smallVenue
 const hourMs = 3_600_000
 const dayMs = 86_400_000
 
-it('lets a ticket in once, at whichever doors it is scanned together, and a repeated question changes nothing', async () => {
+it('admits a ticket once when several doors scan it concurrently, and a retried request changes nothing', async () => {
   const code = codeOf(await sellSeats(till, 3), 3)
   const doors = [await doorAt({ door: '1' }), await doorAt({ door: '2' }), await doorAt({ door: '3' })]
   const scanAll = () => Promise.all(doors.map((door, n) => door.scan(code, { scanId: `scan-${n}` })))
@@ -45,7 +45,7 @@ it('lets a ticket in once, at whichever doors it is scanned together, and a repe
 })
 
 it.each(['with', 'without'])(
-  'tells bad tickets apart %s the cluster, and admits a seat’s second buyer',
+  'distinguishes kinds of invalid ticket %s the cluster, and admits a seat’s second buyer',
   async cluster => {
     const [returned, lost] = [await sellSeats(till, 0), await sellSeats(till, 1)]
     await refund(returned, 0)
@@ -76,7 +76,7 @@ it.each(['with', 'without'])(
   },
 )
 
-it('records whom the usher lets in anyway, but only despite what the screen said', async () => {
+it('records an usher’s override, but only for the objection shown on screen', async () => {
   const sold = await sellSeats(till, 0)
   const door = await doorAt()
   await door.scan(codeOf(sold, 0))
@@ -92,7 +92,7 @@ it('records whom the usher lets in anyway, but only despite what the screen said
 })
 
 it.each(['with', 'without'])(
-  'takes an admission back %s the cluster, counts heads, and names who has not come',
+  'undoes an admission %s the cluster, counts heads, and lists the no-shows',
   async cluster => {
     const sold = await sellSeats(till, 0, 1)
     await buyingAt(till).reserve(4, { customerName: 'Ada' })
@@ -124,7 +124,7 @@ it.each(['with', 'without'])(
   },
 )
 
-it('alone refuses nothing that may be valid, and afterwards names what was not', async () => {
+it('refuses no potentially valid ticket while offline, and lists the invalid ones afterwards', async () => {
   const sold = await sellSeats(till, 0, 1, 2, 3)
   const reserved = await buyingAt(till).reserve(4, { customerName: 'Ada' })
   const [alone, other] = [await doorAt(), await doorAt()]
@@ -150,7 +150,7 @@ it('alone refuses nothing that may be valid, and afterwards names what was not',
   expect(await alone.scan(ofNewTill)).toMatchObject({ result: 'ask', doubt: 'key' })
 
   await alone.link.handingIn.look()
-  // As after a lost answer.
+  // Simulate a lost response.
   await alone.own.note(alone.own.that('handed-in'), 'waiting')
   await alone.link.handingIn.look()
   expect((await entries()).flat()).toHaveLength(7)
@@ -159,17 +159,17 @@ it('alone refuses nothing that may be valid, and afterwards names what was not',
   expect(await resultOf(other, codeOf(sold, 2, 2), { despite: 'ask' })).toBe('admitted')
 })
 
-it('hands its scans in again to a cluster that has forgotten them', async () => {
+it('uploads its scans again to a cluster that has lost them', async () => {
   const door = await doorAt()
   await door.scan(codeOf(await sellSeats(till, 0), 0))
   await venue.keys.txn({ compare: [], success: [removePrefix('entry:')] })
-  // This reads everything anew, as a restore does.
+  // This reloads everything, as a restore does.
   await door.post.shut()
   await door.following.look()
   await expect.poll(() => door.link.handingIn.look().then(entries)).toHaveLength(1)
 })
 
-it('asks the venue’s question once, and lets out and in again only where the event allows it, also by a wrong clock', async () => {
+it('asks the venue’s question once, and allows re-entry only if the event permits it, even with a wrong clock', async () => {
   const code = codeOf(await sellSeats(till, 0), 0)
   const [door, slow] = [await doorAt(), await doorAt({}, { ...systemClock, now: () => Date.now() - hourMs })]
   await rules(door).setQuestion(till.seller, { priceType: 'adult', question: 'Over 18?' })
@@ -203,7 +203,7 @@ it('records the venue’s time at a door whose clock is an hour ahead', async ()
   await venue.keys.leases.revoke(leaseId)
 })
 
-it('counts a pass once on each of its days', async () => {
+it('admits a pass once on each of its days', async () => {
   const firstMs = Math.ceil(Date.now() / dayMs) * dayMs
   const at = (days: number, hours: number) => firstMs + days * dayMs + hours * hourMs
   const iso = (ms: number) => new Date(ms).toISOString()
@@ -239,7 +239,7 @@ it('follows a ticket through an exchange and a move, and names the right door', 
   })
 })
 
-it('keeps a ticket in through swaps and an exchange, and still admits the other guest', async () => {
+it('keeps a ticket marked as admitted through swaps and an exchange, and still admits the other customer', async () => {
   const [early, late] = [await sellSeats(till, 0), await sellSeats(till, 1, 2)]
   const swap = (mine: number, theirs: number) =>
     till.selling.swap(till.seller, {
@@ -260,7 +260,7 @@ it('keeps a ticket in through swaps and an exchange, and still admits the other 
   expect(await resultOf(door, codeOf(early, 5, 4))).toBe('already-in')
 })
 
-it('admits a sale or a collected reservation once, and no order that is only changed', async () => {
+it('admits a sale or a collected reservation once, but not an order that is merely changed', async () => {
   const earlier = await sellSeats(till, 0, 1)
   const door = await doorAt({ admitsSales: true })
   const done: Parameters<typeof admitSale>[1][] = []
@@ -278,7 +278,7 @@ it('admits a sale or a collected reservation once, and no order that is only cha
   expect((await entries()).flat()).toHaveLength(3)
 })
 
-it('uses no ticket up before a postponed performance’s new day, which begins at zero, and sends nobody to a cancelled one', async () => {
+it('uses up no ticket before a postponed performance’s new day, which starts at zero, and sends no one to a cancelled one', async () => {
   const sold = await sellSeats(till, 0, 1, 2)
   const door = await doorAt()
   for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
@@ -326,7 +326,7 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   await bringToTonight(venue.keys, eventId, { status: 'on-sale' })
 })
 
-it('says that a ticket of years ago was refunded, and calls its valid neighbour one of another performance', async () => {
+it('reports a years-old ticket as refunded, and its valid neighbour as being for another performance', async () => {
   const order = await sellSeats(till, 0, 1)
   await refund(order, 0)
   const door = await doorAt({ eventId: undefined }, { ...systemClock, now: () => Date.now() + 1_000 * dayMs })
@@ -334,7 +334,7 @@ it('says that a ticket of years ago was refunded, and calls its valid neighbour 
   expect(verdicts).toMatchObject([{ result: 'refunded' }, { result: 'other-performance' }])
 })
 
-it('says that a performance of years ago was cancelled, and not that its ticket was refunded', async () => {
+it('reports a years-old performance as cancelled, rather than its ticket as refunded', async () => {
   const order = await sellSeats(till, 0)
   const { orderId } = order
   const operationId = cancellingStep(step(order), orderId)

@@ -7,7 +7,7 @@ import type { Orders } from '../orders'
 import type { DoorList, ListedEntry } from './list'
 import { exceptionsAmong } from './views'
 
-/** The exceptions of the nights that a performance was postponed from. No door's list follows those any more. */
+/** The door exceptions from the dates that a performance was postponed from. No door list tracks those dates any more. */
 export async function readEarlierExceptions(
   { connection, replica, orders }: Uses<'connection' | 'replica'> & { orders: Orders },
   list: DoorList,

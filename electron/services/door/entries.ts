@@ -79,14 +79,14 @@ export function entriesRoutes(
   }
 }
 
-/** Lets in what was just paid for at this till, if its door is set so. */
+/** Admits tickets that were just paid for at this till, if its door is configured to do so. */
 export async function admitSale(
   { list, post, decide }: Door,
   { order, operationId, isUnattended }: DoneStep,
 ): Promise<void> {
   const choice = post.current()?.choice
   if (!choice?.admitsSales || isUnattended || !hasValidTickets(order)) return
-  // Neither guest stands at this till.
+  // In both cases, the customer is not at this till.
   if (order.isForCollection || order.blank) return
   const step = order.steps?.findLast(step => step.operationId === operationId)
   if (operationId && !isAction(step?.action, 'sale', 'card-charged', 'card-replaced')) return

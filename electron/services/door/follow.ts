@@ -20,19 +20,22 @@ export interface DoorFollowOptions extends Uses<'connection' | 'replica' | 'term
 
 const { blank: manualTicket, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
 const kindsOfVenue = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
-/** Heartbeats are seconds old, so they cannot show a smaller difference between clocks. */
+/** Heartbeats are seconds old, so they cannot detect a smaller clock skew. */
 const sameClockMs = 60_000
 const ordersAtOnce = 200
 
-/** Keeps the door's list as the cluster has it, at every till: any of them may be the door when the network fails. */
+/**
+ * Keeps the door list in sync with the cluster. Runs on every till, because any of them may be used as the door when the
+ * network fails.
+ */
 export function followCluster(options: DoorFollowOptions): BackgroundJob {
   const { connection, replica, terminalId, log, orders, door } = options
   const { list, own } = door
   const changed = new Set<string>()
-  /** By order. A buyer who is renamed or merged changes the name on the list, but no order. */
+  /** Keyed by order. Renaming or merging a buyer changes the name on the list without changing any order. */
   const buyers = new Map<string, string>()
   let followed: string[] = []
-  /** What the list was last read whole for. */
+  /** The inputs for which the list was last fully loaded. */
   let readFor: string | undefined
   let pictures = 0
   let watching: Mirror | undefined
@@ -55,14 +58,15 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
     if (touched.anew) pictures++
     if (touched.presences.size > 0) takeClock()
     if (!isVenueDue && (touched.anew || kindsOfVenue.some(name => touched.kinds.has(name)))) {
-      // Once for all revisions that arrive together.
+      // Runs once for all revisions that arrive together.
       isVenueDue = true
       queueMicrotask(takeVenue)
     }
     if (followed.length === 0) return
     if (touched.users.size > 0)
       for (const [orderId, buyer] of buyers) if (touched.users.has(buyer)) changed.add(orderId)
-    // One sale's places say which event it is for. A reprint has none, and an import may bring them in another batch.
+    // A single sale's places identify its event. A reprint touches no places, and an import may write them in another
+    // batch.
     const mayBeListed =
       touched.orders.size > 1 ||
       touched.events.size === 0 ||
@@ -81,7 +85,10 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
       }
   }
 
-  /** An order that gave all its places back has no claim. Finding it takes a look at every order, so only a door does. */
+  /**
+   * An order that returned all its places has no claim. Finding it requires scanning every order, so only an open door
+   * does that.
+   */
   async function readWhole(isDoor: boolean): Promise<void> {
     const orderIds = new Set(list.orders.keys())
     if (isDoor) {
@@ -90,7 +97,7 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
     } else
       for (const eventId of followed) {
         for (const one of await orderIdsOf(connection, eventId)) orderIds.add(one)
-        // Whoever came in stays on the list after a refund.
+        // Anyone who was admitted stays on the list after a refund.
         for await (const { kvs } of connection.pages(entry.prefix(eventId)))
           for (const { key } of kvs) orderIds.add(entry.parts(key)?.[2] ?? noOrder)
         for await (const { kvs } of connection.pages(manualTicket.prefix(eventId)))
@@ -129,7 +136,7 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
           },
           done() {
             list.entries = next
-            // A restored cluster has forgotten them.
+            // A restored cluster may have lost scans that were already uploaded.
             const lost = handedIn.filter(
               scan => !next.get(keyOf(scan))?.passages.some(({ scanId }) => scanId === scan.passage.scanId),
             )
@@ -149,7 +156,7 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
     const near = [...new Set([...list.near(), ...list.calledOff()])]
     const prefixes = near.flatMap(prefixesOf)
     const isDoor = door.post.current() !== undefined
-    // After an erasure all names are read again.
+    // After an erasure, all names are reloaded.
     const wanted = [prefixes, pictures, isDoor, settingOf(replica.state, 'erased')?.at].join()
     const isNew = wanted !== readFor
     if (isNew) {

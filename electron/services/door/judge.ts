@@ -9,7 +9,7 @@ import type { DoorList } from './list'
 import type { DoorPerformance } from './list/venue'
 import { keyOf, type OwnScans, type DoorScan } from './own-scans'
 
-/** What is asked of a door, and how that door is set. */
+/** A scan request, together with the door's settings. */
 export interface ScanRequest extends Pick<DoorChoice, 'eventId' | 'door'> {
   scanId: string
   way: PassageDirection
@@ -25,13 +25,13 @@ export interface Knowledge {
 
 export interface ScanDecision {
   verdict: DoorVerdict
-  /** The entry that the verdict rests on. */
+  /** The entry that the verdict is based on. */
   key?: string
-  /** What is recorded, if the person goes through. */
+  /** The scan to record if the person goes through. */
   scan?: DoorScan
 }
 
-/** Decides about one person by what the door knows now. Changes nothing. */
+/** Computes the verdict for one person from the door's current data. Has no side effects. */
 export function judge(
   { list, own }: Knowledge,
   request: ScanRequest,
@@ -79,7 +79,7 @@ export function judge(
     : isStrayLeaving
       ? undefined
       : notForHere(list, comer)
-  // The usher overrules what the screen said, and not something that has happened since.
+  // An override applies only to the objection shown on screen, not to one that has arisen since.
   if (objection && (way === 'out' || objection.result !== request.despite))
     return { verdict: { ...about, ...objection }, key }
   const at = new Date(Math.max(list.now(), ...passages.map(one => Date.parse(one.at) + 1))).toISOString()
@@ -101,7 +101,7 @@ export function judge(
   }
 }
 
-/** Any standing place is as good as another, so only a seat counts. */
+/** Standing places are interchangeable, so this applies only to seats. */
 function isSoldAgain(list: DoorList, { ticket: given, orderId }: Comer): boolean {
   if (!given?.gone || !seatOf(given.placeLabel)) return false
   const isSame = ({ gone, eventId, papers }: ListedTicket) =>
@@ -109,11 +109,14 @@ function isSoldAgain(list: DoorList, { ticket: given, orderId }: Comer): boolean
   return [...list.orders.values()].some(order => order.orderId !== orderId && order.tickets.some(isSame))
 }
 
-/** Another performance's ticket has the same entry at each scan, so that whoever got in with it can go out. */
+/** A ticket for another performance maps to the same entry on every scan, so that anyone admitted with it can be scanned out. */
 export const strayId = ({ orderId = noOrder, holds, codeId }: Comer): string | undefined =>
   holds ? strayTicketId(orderId, holds) : codeId
 
-/** The entry of a barcode that was let in anyway before its list came. It stands for that ticket, unless the import has moved it there. */
+/**
+ * The entry of a barcode that was admitted by override before it was on the list. It represents that ticket, unless the
+ * import has moved the entry to the ticket itself.
+ */
 const enteredUnknown = ({ list, own }: Knowledge, served: readonly DoorPerformance[], { codeId }: Comer) =>
   served
     .flatMap(one =>
@@ -121,11 +124,11 @@ const enteredUnknown = ({ list, own }: Knowledge, served: readonly DoorPerforman
     )
     .find(entry => own.passagesOf(keyOf(entry)).length > 0)
 
-/** Why somebody has no ticket for this door. Nobody is sent on to a performance that would turn them away. */
+/** Explains why a person has no ticket for this door. They are never redirected to a performance that would turn them away. */
 function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: Comer): DoorVerdict {
   if (!holds) return { result: flaw ?? 'unreadable' }
   const performance = list.performance(holds.eventId)
-  // A reservation can still be paid before its own night.
+  // A reservation can still be paid for before its own performance.
   const bar = flaw === 'unpaid' ? undefined : flaw
   if (!performance) {
     const past = list.orders.get(orderId)?.soldFor?.find(date => date.eventId === holds.eventId)
@@ -150,20 +153,20 @@ interface ScanContext {
   isFresh: boolean
 }
 
-/** Whoever is inside may leave, whatever has become of the ticket. */
+/** Anyone inside may leave, whatever has happened to their ticket. */
 function objectionToLeaving({ list, comer, performance, passages, isFresh }: ScanContext): DoorVerdict | undefined {
   const isValid = !comer.flaw && !list.isOff(performance)
   if (isValid && !performance.allowsReentry) return { result: 'no-reentry' }
   const order = list.orders.get(comer.orderId ?? noOrder)
   const cameUnscanned = order !== undefined && list.cameUnscanned(order, performance)
   if (isInsideOn(passages, cameUnscanned)) return undefined
-  // The guest may have come in at another door.
+  // The customer may have come in through another door.
   if (isValid && !isFresh) return undefined
   const last = passages.at(-1)
   return last ? { result: 'already-out', used: list.passed(last) } : { result: 'not-in' }
 }
 
-/** The gravest reason not to let somebody in who has a ticket for this performance. */
+/** The most serious reason to refuse entry to someone who has a ticket for this performance. */
 function objectionToEntering({
   list,
   request,
@@ -179,7 +182,7 @@ function objectionToEntering({
   if (since) {
     if (passages.at(-1)?.terminalId === tillElsewhere) return { result: 'ask', doubt: 'old-door' }
     const used = list.passed(since)
-    // The guest may have gone out at another door.
+    // The customer may have left through another door.
     return performance.allowsReentry && !isFresh
       ? { result: 'ask', doubt: 'left', used }
       : { result: 'already-in', used }
@@ -187,7 +190,7 @@ function objectionToEntering({
   if (!list.dayOf(performance, ticket?.ticketType).isValid) return { result: 'other-day' }
   if (doubt) return { result: 'ask', doubt }
   if (request.how === 'sale') return undefined
-  // Somebody came in with the paper that this one replaces, and may sit there. A turnstile can ask nobody.
+  // Someone was admitted with the ticket that this one replaces, and may be in the seat. A turnstile has no usher to ask.
   const last = passages.at(-1)
   if (last?.way === 'in' && request.how !== 'program')
     return { result: 'ask', doubt: 'old-paper', used: list.passed(last) }

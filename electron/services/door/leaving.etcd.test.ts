@@ -24,7 +24,7 @@ const [from, to] = [new Date(noonMs).toISOString(), new Date(noonMs + 3 * dayMs)
 it.each<[string, Partial<Event>]>([
   ['cancelled', { start: from, status: 'cancelled' }],
   ['postponed', { start: to, postponement: { by: 'boss', from, to } }],
-])('lets out whoever is inside on a refunded ticket, or when the night is %s', async (_, calledOff) => {
+])('lets out anyone who is inside on a refunded ticket, or when the performance is %s', async (_, calledOff) => {
   await bringToTonight(venue.keys, eventId, { start: from })
   const signer = await enrolSigner(venue.keys, 'T09')
   const till = await venue.start()
@@ -73,7 +73,7 @@ it.each<[string, Partial<Event>]>([
 })
 
 it.each([true, false])(
-  'names whoever got in on another performance’s ticket, and lets them out by name (network: %s)',
+  'lists people admitted on another performance’s ticket, and lets them out by name (network: %s)',
   async isLive => {
     await bringToTonight(venue.keys, eventId, { start: from })
     await openHall(venue.keys, { eventId: 'later', rows: 1, blocks: [2] })

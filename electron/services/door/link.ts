@@ -15,7 +15,7 @@ const { entry } = keyspace
 /** A till's heartbeat is confirmed every two seconds. */
 const silentAfterMs = 5_000
 
-/** Reads and writes entries, and hands in what the door decided alone. */
+/** Reads and writes entries, and uploads the scans that the door decided offline. */
 export function createLink(
   terminal: Uses<'connection' | 'replica' | 'clock' | 'log'>,
   { list, own }: Knowledge,
@@ -51,7 +51,7 @@ export function createLink(
     return succeeded
   }
 
-  /** The scan with what its order says by now. A ticket that was newer than the list gets its true id. */
+  /** Updates the scan from the current state of its order. A ticket that was newer than the list gets its real id. */
   function inHindsight(scan: DoorScan): DoorScan {
     const { eventId, orderId, ticketId, paper, passage } = scan
     if (orderId === noOrder)
@@ -66,7 +66,7 @@ export function createLink(
     return { ...scan, ticketId: ticket?.ticketId ?? ticketId, passage: { ...passage, isAlone: true, found } }
   }
 
-  /** An entry that this release must not change holds up only its own scans. */
+  /** An entry that this release must not change blocks only its own scans. */
   function isWritable(scan: DoorScan, read: DoorKeyValues): boolean {
     const kv = read.get(keyOf(scan))
     const decoded = kv && entry.decode(kv.value)

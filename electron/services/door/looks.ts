@@ -4,7 +4,7 @@ const everyMs = 1_000
 
 export type DoorPollers = ReturnType<typeof createLooks>
 
-/** Feeds that look once a second, and not at each scan: a look adds up all tickets. */
+/** Feeds that recompute once a second rather than on every scan, because each run adds up all tickets. */
 export function createLooks() {
   const waiting = new Set<() => void>()
   let wakings = 0
@@ -28,7 +28,7 @@ export function createLooks() {
 
   return {
     wake,
-    /** @param options.repeats an unchanged state is sent again */
+    /** @param options.repeats whether to resend an unchanged state */
     async *at<State>(
       look: () => State,
       signal: AbortSignal | undefined,

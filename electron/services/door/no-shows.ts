@@ -10,7 +10,7 @@ import { ticketsAt } from './views'
 
 const { entry } = keyspace
 
-/** Who has paid for a performance and has come on none of its days. */
+/** The customers who paid for a performance but did not attend on any of its days. */
 export async function readNoShows(
   { connection, replica, orders }: Uses<'connection' | 'replica'> & { orders: Orders },
   list: DoorList,

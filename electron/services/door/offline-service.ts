@@ -9,25 +9,25 @@ import { openOwnScans } from './own-scans'
 import { keepPost, type Phones } from './post'
 import { type DoorParts, doorRoutes } from './routes'
 
-/** This till's door. It opens from the disk, and uses the cluster while there is one. */
+/** This till's door. It starts from the data on disk, and uses the cluster whenever it is reachable. */
 export interface Door extends DoorParts {
   routes: OfflineServiceRoutes<'door'>
   connect(link: DoorClusterLink | undefined): void
-  /** Writes the list to the disk. A failure goes to the log. */
+  /** Writes the list to disk. Failures are logged. */
   save(): Promise<void>
 }
 
 export interface DoorOptions extends OwnFiles {
-  /** Serves the door's screen to the phones that have the code, on another port if that one is taken. */
+  /** Serves the door screen to phones that have the code, falling back to another port if the requested one is in use. */
   servePhones?(routes: Door['routes'], wanted: { code: string; port: number }): Promise<Phones>
   /** How long an usher waits for the cluster. */
   waitMs?: number
 }
 
-/** Nobody watches for the colour of a sale or of a program's call. */
+/** A longer timeout for sales and API calls, where no usher is waiting for the result. */
 const unwatchedWaitMs = 5_000
 const saveEveryMs = 5_000
-/** An unchanged list is saved too, so that it says how old it is. */
+/** An unchanged list is saved too, to keep its timestamp current. */
 const saveAtLeastEveryMs = 5 * 60_000
 
 const noPhones = () => Promise.reject(new Error('This door serves no phones'))

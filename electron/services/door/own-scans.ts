@@ -12,7 +12,7 @@ export interface DoorScan {
   day: string
   orderId: string
   ticketId: string
-  /** Absent for somebody who was found by name. */
+  /** Absent for a person who was found by name. */
   paper?: TicketIssue | undefined
   /** The order of a ticket for another performance, which the list may not have. */
   strayOf?: string | undefined
@@ -22,7 +22,7 @@ export interface DoorScan {
 export const keyOf = ({ eventId, day, orderId, ticketId }: Omit<DoorScan, 'passage'>): string =>
   keyspace.entry.key(eventId, day, orderId, ticketId)
 
-/** `deciding`: the usher has not seen its colour yet, so it can still be `withdrawn`. */
+/** `deciding`: the usher has not seen the result yet, so the scan can still be `withdrawn`. */
 type ScanStatus = 'deciding' | 'waiting' | 'handed-in' | 'withdrawn'
 type ScanLogLine = { v: 1; scan: DoorScan; is: ScanStatus }
 
@@ -30,7 +30,7 @@ const keptForMs = 3 * 86_400_000
 
 export type OwnScans = Awaited<ReturnType<typeof openOwnScans>>
 
-/** This door's scans, in memory and in a journal. A disk that fails stops nobody at the door. */
+/** This door's scans, in memory and in a journal. A disk failure never blocks admission. */
 export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'log'>) {
   const lines = new Map<string, ScanLogLine>()
   const byEntry = new Map<string, Passage[]>()
@@ -61,7 +61,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
     )
 
   return {
-    /** Counts at once. @returns when the journal has it, and for new scans when the disk has */
+    /** Takes effect immediately. @returns once written to the journal and, for new scans, flushed to disk */
     async note(scans: readonly DoorScan[], is: ScanStatus): Promise<void> {
       const noted = scans.map((scan): ScanLogLine => ({ v: 1, scan, is }))
       if (noted.length === 0) return
@@ -80,7 +80,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
     },
     that: (are: ScanStatus): DoorScan[] =>
       [...lines.values()].filter(({ is }) => is === are).map(({ scan }) => scan),
-    /** An entry's passages that count: those on the list, and this door's own. */
+    /** An entry's effective passages: those on the list, plus this door's own. */
     passagesOf(key: string): Passage[] {
       const [listed = [], own] = [list.entries.get(key)?.passages, byEntry.get(key)]
       return passagesThatCount(own ? withPassages(listed, own) : listed)

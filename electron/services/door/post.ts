@@ -14,7 +14,7 @@ const post = z.object({
 })
 type Post = z.infer<typeof post>
 
-/** The listener through which phones come. */
+/** The listener that phones connect to. */
 export interface Phones {
   port: number
   addresses: string[]
@@ -22,7 +22,7 @@ export interface Phones {
 }
 
 const usualPort = 8481
-/** No two of them look alike. Twelve make 54 bits. */
+/** Excludes characters that look alike. Twelve characters give 54 bits. */
 const letters = 'acdefghjkpqrtuvwxy34679'
 const drawCode = () => Array.from({ length: 12 }, () => letters[randomInt(letters.length)]).join('')
 
@@ -34,7 +34,7 @@ interface PostOptions extends Uses<'log'> {
 
 export type KeptPost = Awaited<ReturnType<typeof keepPost>>
 
-/** How this till's door is set tonight, and its phones. Both outlast a restart, and end in the morning. */
+/** This till's door settings and phones for tonight. Both survive a restart and expire in the morning. */
 export async function keepPost(path: string, { list, listen, onChange, log }: PostOptions) {
   const complain = (err: unknown) =>
     void log.warn({ 'event.action': 'door-not-kept', err }, 'could not save the door settings')
@@ -82,7 +82,7 @@ export async function keepPost(path: string, { list, listen, onChange, log }: Po
             phones: areOn ? (now.phones ?? { code: drawCode(), port: usualPort }) : undefined,
           },
       ),
-    /** Ends a post whose night is over, and listens for phones again after a restart. */
+    /** Expires the settings once their night is over, and listens for phones again after a restart. */
     look: () => change(now => now),
     close: () => turn.then(() => listener?.close()),
   }

@@ -98,7 +98,7 @@ export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
       const performances = list.hosting(requireOpen().choice.eventId)
       const named = findParties(parts, performances, text)
       if (!isOldCode(list, text)) return named
-      // One guest's barcode may be another's number or seat. Then the usher chooses.
+      // One customer's barcode may match another's order number or seat, in which case the usher chooses.
       const isOwner = ({ orderId }: { orderId: string }) =>
         ticketsWithCode(list.orders.get(orderId)?.oldPapers ?? [], text).length > 0
       return named.parties.every(isOwner)

@@ -15,7 +15,7 @@ const { venue, codeOf, refund, resultOf, rules, exceptions, doorAt } = doorVenue
 const { eventId } = smallVenue
 const hourMs = 3_600_000
 
-it('shows on an order which of its tickets have come in', async () => {
+it('shows which of an order’s tickets have been admitted', async () => {
   const sold = await sellSeats(till, 0, 1)
   await (await doorAt()).scan(codeOf(sold, 1))
   const views = till.orders.follow(sold.orderId, undefined)[Symbol.asyncIterator]()
@@ -24,7 +24,7 @@ it('shows on an order which of its tickets have come in', async () => {
   expect(first.value).toMatchObject({ value: { used: [{ placeLabel: 'Row A, seat 2' }] } })
 })
 
-it('counts and lists as the reports do', async () => {
+it('produces the same counts and lists as the reports', async () => {
   const sold = await sellSeats(till, 0, 1, 2, 3)
   const door = await doorAt()
   await rules(door).setReentry(till.seller, { eventId, isAllowed: true })
@@ -47,7 +47,7 @@ it('counts and lists as the reports do', async () => {
   expect(reports[1]?.rows.map(row => row[4])).toEqual(['refunded-since'])
 })
 
-it('finds a party by three letters or a seat, lets a part of it in, and forgets an erased name', async () => {
+it('finds a party by three letters or a seat, admits part of it, and drops an erased name', async () => {
   const door = await doorAt()
   const { username: buyer } = await till.customers.create(till.seller, {
     username: newId(),

@@ -3,9 +3,9 @@ import type { Knowledge } from './judge'
 import { keyOf, type DoorScan } from './own-scans'
 
 /**
- * Notes that the people of one scan did not go through after all. An entry only grows, so this is one more passage for
- * each of them, which is handed in like any other.
- * @returns false, and notes nothing, if one of them has since gone the other way
+ * Records that the people in one scan did not go through after all. Entries are append-only, so this adds a correcting
+ * passage for each person, which is uploaded like any other.
+ * @returns false, and records nothing, if one of them has since gone the other way
  * @throws Refusal `NOT_FOUND` unless this door recorded the scan
  */
 export async function takeBack(
@@ -34,7 +34,7 @@ export async function takeBack(
       },
     }),
   )
-  // Only this first note waits for the disk.
+  // Only this first call waits for the disk.
   await own.note(corrections, 'deciding')
   await own.note(corrections, 'waiting')
   return true

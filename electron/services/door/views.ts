@@ -55,10 +55,10 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly DoorPer
   return tally
 }
 
-/** A blank is voided in order to be typed again, and its guest then counts with the new order. */
+/** A manual ticket is voided so that it can be re-entered, and its customer is then counted under the new order. */
 const isVoidedManualTicket = (order: ListedOrder | undefined): boolean => order?.blank?.isVoid === true
 
-/** The people in the house: all who were let in today, whatever their tickets were, and have not gone out. */
+/** The number of people inside: everyone admitted today, on any ticket, who has not left. */
 export function headsAt({ list, own }: Knowledge, performances: readonly DoorPerformance[]): number {
   let heads = 0
   for (const performance of performances) {
@@ -81,7 +81,7 @@ export function headsAt({ list, own }: Knowledge, performances: readonly DoorPer
   return heads
 }
 
-/** The doors that a performance's tickets name. */
+/** The doors named on a performance's tickets. */
 export function doorsOf(list: DoorList, performance: DoorPerformance): string[] {
   const doors = new Set<string>()
   for (const order of list.orders.values())
@@ -89,7 +89,7 @@ export function doorsOf(list: DoorList, performance: DoorPerformance): string[] 
   return [...doors].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
 }
 
-/** @param isAlsoCode the text is an old barcode too, and finds its order */
+/** @param isAlsoCode whether the text is also an old barcode, which then matches its order */
 export function findParties(
   { list, own }: Knowledge,
   performances: readonly DoorPerformance[],
@@ -101,10 +101,10 @@ export function findParties(
   const isNamed = ({ name, number, oldNumber = '', oldPapers = [] }: ListedOrder) =>
     (isAlsoCode && ticketsWithCode(oldPapers, text).length > 0) ||
     [number, oldNumber].some(candidate => candidate && joined(candidate) === typed) ||
-    // An old number is found without its letters, too.
+    // An old order number also matches without its letter prefix.
     (typed.length >= fewestLetters && oldNumber.replace(/^\D+/, '') === typed) ||
     isTypedNumber(text, number) ||
-    // A surname of two letters is found when it is typed whole.
+    // A two-letter surname matches only when typed in full.
     (name &&
       (typed.length >= fewestLetters
         ? seeks(searchText(name))
@@ -112,7 +112,7 @@ export function findParties(
   const isSeat = seeksSeat(text)
   const passagesOf = (orderId: string, performance: DoorPerformance, ticket: ListedTicket) =>
     own.passagesOf(keyOf({ ...ticket, day: list.nightOf(performance, ticket.ticketType), orderId }))
-  /** Those that admit, and any other on which somebody is inside, who can so be let out. */
+  /** The valid tickets, plus any other ticket whose holder is inside, so that they can be let out. */
   function ticketsOf(order: ListedOrder, performance: DoorPerformance): ListedTicket[] {
     const valid = [
       ...ticketsAt(order, performance),
@@ -163,7 +163,7 @@ export function findParties(
     )
   const calledOff = list.calledOff().flatMap(performance => {
     const { eventId, isCancelled } = performance
-    // A cancellation has taken the tickets back.
+    // A cancellation has already returned the tickets.
     const isFor = (ticket: ListedTicket) =>
       ticket.eventId === eventId && (isCancelled ? ticket.gone !== 'replaced' : !ticket.gone)
     const isClash = ({ blank: manualTicket, tickets }: ListedOrder) =>
@@ -194,7 +194,7 @@ export function findParties(
   }
 }
 
-/** Those of an order who are inside on a ticket for another performance, so that they can be let out by name. */
+/** The members of an order who are inside on a ticket for another performance, so that they can be let out by name. */
 function straysOf(
   { list, own }: Knowledge,
   performances: readonly DoorPerformance[],
@@ -218,7 +218,10 @@ function straysOf(
   }))
 }
 
-/** Everybody who got in twice or without a valid ticket, or was paid back afterwards, as far as the cluster has heard. */
+/**
+ * Everyone who was admitted twice or without a valid ticket, or was refunded afterwards, according to the scans that have
+ * reached the cluster.
+ */
 export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   const performance = list.performance(eventId)
   if (!performance) return []
@@ -226,7 +229,7 @@ export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   return exceptionsAmong(list, entries, list.orders, { isCalledOff: performance.isCancelled })
 }
 
-/** The newest first. A refund for a night that was called off is no exception. */
+/** Newest first. A refund for a cancelled or postponed performance is not listed as an exception. */
 export function exceptionsAmong(
   list: DoorList,
   entries: Iterable<[string, ListedEntry]>,

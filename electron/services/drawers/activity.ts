@@ -8,7 +8,7 @@ import type { readRecords } from './records'
 
 const salesShown = 8
 
-/** What the page of a drawer shows of its shift. */
+/** The shift activity shown on a drawer's page. */
 export async function activityOf(
   connection: Connection,
   { shift, report }: Interim,

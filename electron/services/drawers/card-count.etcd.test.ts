@@ -19,7 +19,7 @@ const rebooking = ({ orderId, payments }: Order, method: 'cash' | 'card') => ({
   method,
 })
 
-it('expects of a card terminal what was paid up to the count, as it is booked now', async () => {
+it('expects a card terminal’s total to match the payments up to the count, as currently recorded', async () => {
   await using venue = await startDrawerVenue()
   const { cashier, manager } = await venue.start()
   const shift = await openShift(cashier, 1, 0)
@@ -39,7 +39,7 @@ it('expects of a card terminal what was paid up to the count, as it is booked no
   expect(await cashier.drawers.close({ ...step(), shift })).toMatchObject(expecting(45_00))
 })
 
-it('lists a card refund that was left due, at any till, until it is paid back', async () => {
+it('lists a card refund left due at any till until it is paid', async () => {
   await using venue = await startDrawerVenue()
   const [{ cashier }, { manager }] = [await venue.start(), await venue.start()]
   const shift = await openShift(cashier, 1, 0)
@@ -63,7 +63,7 @@ it('lists a card refund that was left due, at any till, until it is paid back', 
   expect(await open()).toMatchObject([{ number: inBreak.number }])
 })
 
-it('books a card refund to the paused shift of its order, and leaves out what was sold in the break', async () => {
+it('posts a card refund to its order’s paused shift, and excludes sales made during the break', async () => {
   await using venue = await startDrawerVenue()
   const { cashier } = await venue.start()
   const shift = await openShift(cashier, 1, 0)
@@ -80,7 +80,7 @@ it('books a card refund to the paused shift of its order, and leaves out what wa
   ])
 })
 
-it('keeps on a second Z report its own part of the day’s cards, and the last numbers with its takings', async () => {
+it('stores on a second Z report its share of the day’s card total, and last numbers that include its takings', async () => {
   await using venue = await startDrawerVenue()
   const { cashier } = await venue.start()
   const first = await openShift(cashier, 1, 0)
@@ -99,7 +99,7 @@ it('keeps on a second Z report its own part of the day’s cards, and the last n
   expect({ ...lastNumbers?.house, ...lastNumbers?.tills.T01 }).toEqual(await cashier.drawers.lastNumbers({}))
 })
 
-it('leaves out a rebooked part that was paid after the count, though its order is older', async () => {
+it('excludes a corrected payment made after the count, even though its order is older', async () => {
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()
   const shift = await openShift(manager, 1, 0)
@@ -115,7 +115,7 @@ it('leaves out a rebooked part that was paid after the count, though its order i
   expect(closing.shift.counts).toMatchObject([{ cardsExpected: { T01: 0 } }])
 })
 
-it('expects the cards of both tills of a terminal that was carried over from a dead till', async () => {
+it('expects both tills’ card payments on a terminal moved from a dead till', async () => {
   await using venue = await startDrawerVenue()
   const [old, { cashier }] = [await venue.start(), await venue.start()]
   await openShift(old.cashier, 2, 0)

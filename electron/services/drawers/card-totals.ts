@@ -8,7 +8,10 @@ type CardTotalDependencies = Uses<'connection' | 'replica'>
 type CardTotals = Record<'dayMinor' | 'shiftMinor', number>
 const noCards: CardTotals = { dayMinor: 0, shiftMinor: 0 }
 
-/** What each till took by card on the shift's day, and in the shift. A correction counts where and when the payment was taken. */
+/**
+ * Each till's card takings on the shift's day and within the shift. A correction is attributed to the till and time of
+ * the original payment.
+ */
 export async function cardsByTill(
   { connection, replica }: CardTotalDependencies,
   { day, currency, number }: Shift,
@@ -17,7 +20,7 @@ export async function cardsByTill(
   const posted = await readSince(connection, [...replica.state.terminals.keys()], day)
   const isEarly = ({ at }: { at?: string | undefined }) =>
     !until || !at || Date.parse(at) <= Date.parse(until)
-  // A recovery has no posting if its shift was closed, and else has it at whichever till made it.
+  // A recovered sale has no posting if its shift was closed. Otherwise, it is posted at the till that recovered it.
   const recovered = [...replica.state.lostSales.values()].flatMap(lost =>
     lost.currency === currency
       ? (lost.settled?.cards ?? []).map(card => ({ ...card, orderId: lost.orderId }))
@@ -45,7 +48,7 @@ export async function cardsByTill(
   return sums
 }
 
-/** The shift with what its last count should have found at each card machine, by the books as they are now. */
+/** The shift, with the expected total of each card machine at its last count, based on the current records. */
 export async function withCardsExpected(reading: CardTotalDependencies, shift: Shift): Promise<Shift> {
   const count = shift.counts.at(-1)
   if (!count?.cardMachines?.length) return shift
@@ -58,7 +61,7 @@ export async function withCardsExpected(reading: CardTotalDependencies, shift: S
   const isOff = (till: string) => !reading.replica.state.presences.has(till)
   for (const { terminalId, amountMinor } of count.cardMachines) {
     const own = cards.get(terminalId) ?? noCards
-    // A dead till's machine is carried to another till. Its total then has the cards of both, to the cent.
+    // If a dead till's card machine is moved to another till, its total exactly matches the card payments of both.
     const [till, other = noCards] =
       [...cards].find(
         ([till, { dayMinor }]) =>

@@ -27,17 +27,17 @@ type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | '
   given: GivenNumbers
 }
 
-/** A step's audit record, what it writes beside the cash book, and its result. The subject defaults to the drawer. */
+/** A step's audit record, its writes in addition to the cash book, and its result. The subject defaults to the drawer. */
 export type PlannedDrawerStep<Result> = AuditAction & { drawer: number; subject?: string; also?: Op[]; result: Result }
 
-/** A step that takes a tray out of a busy till must hit a moment between two sales. */
+/** A step that takes a tray out of a busy till has to commit between two sales, which may take many attempts. */
 const planTries = 30
 
 /**
- * Carries out a step on the drawers in one transaction, exactly once. `plan` changes a copy that was read at one
- * revision, and is called again if somebody else was faster.
- * @returns the plan's result; undefined if the step had been carried out before
- * @throws Refusal what `plan` throws; `EDITED_MEANWHILE`; `PAPER_NUMBERS_NEEDED` if the step takes a number
+ * Runs a drawer step in one transaction, exactly once. `plan` modifies a copy read at a single revision, and is called
+ * again if the transaction loses a race.
+ * @returns the plan's result; undefined if the step had already been carried out
+ * @throws Refusal any thrown by `plan`; `EDITED_MEANWHILE`; `PAPER_NUMBERS_NEEDED` if the step allocates a number
  */
 export async function carryOut<Result>(
   options: StepOptions,
@@ -48,7 +48,7 @@ export async function carryOut<Result>(
   const { auditLog, given } = options
   for (let tries = 0; tries < planTries; tries++) {
     const read = await readCashBook(options, by)
-    // Asked after the read, so that `plan` never refuses a step because of what that same step has written.
+    // Checked after the read, so that `plan` never refuses a step because of that step's own earlier writes.
     if (await auditLog.wasAdministered(operationId)) return undefined
     if (given.isAheadOf(read.cash.series)) {
       await given.skipLost()
@@ -113,11 +113,11 @@ async function readCashBook({ connection, replica, auditLog, terminalId, clock }
     ]
     for (const [number, own] of cash.drawers) {
       if (isDeepStrictEqual(own, before.drawers.get(number))) continue
-      // Refuses to write over a drawer that was left out.
+      // Throws rather than overwrite a drawer that this release could not load for editing.
       for (const kv of drawers) if (kv.key === drawerKey(number)) drawer.edit(kv)
       success.push(put(drawerKey(number), drawer.encode(own)))
     }
-    // Only the ledgers of tills whose tray changes are compared, so that the others sell on.
+    // Compare only the sequences of tills whose tray changes, so that the others can keep selling.
     const moved = [...cash.allSequences].filter(
       ([id, own]) => own.shift?.number !== before.allSequences.get(id)?.shift?.number,
     )
@@ -131,7 +131,7 @@ async function readCashBook({ connection, replica, auditLog, terminalId, clock }
   return { cash, revision, changes }
 }
 
-/** Copies of the values that this release may change, by their key's part. One that it may not stops no other. */
+/** Copies of the values that this release may edit, by key part. Other values are skipped, so they do not block the rest. */
 const editable = <S extends z.ZodType>(kind: Aggregate<S, readonly [string]>, kvs: KeyValue[]) =>
   kvs.flatMap(({ key, value }): [string, z.output<S>][] => {
     const decoded = kind.decode(value)

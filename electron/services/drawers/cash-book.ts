@@ -4,7 +4,7 @@ import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/s
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Sequences, DrawerNumberSeries } from '../../data/keyspace'
 
-/** Who does a step, where and when. */
+/** Who performs a step, where and when. */
 export interface CashBookContext {
   by: string
   terminalId: string
@@ -19,10 +19,7 @@ type MovementDetails = Pick<
   'kind' | 'drawer' | 'currency' | 'amountMinor' | 'reason' | 'corrects' | 'reverses' | 'witness' | 'takenAt'
 >
 
-/**
- * The drawers and ledgers of the venue as one step has read them. The step changes this copy, and `carryOut` writes what
- * has changed.
- */
+/** The venue's drawers and sequences as read by one step. The step modifies this copy, and `carryOut` writes the changes. */
 export class CashBook {
   readonly movements: Movement[] = []
 
@@ -46,7 +43,7 @@ export class CashBook {
     return shift
   }
 
-  /** Begins a shift, whose tray is in no till yet. */
+  /** Opens a shift whose tray is not yet in a till. */
   open(drawer: Drawer, float: Shift['float']): Shift {
     const { by: cashier, at: openedAt, today: day, currency } = this.now
     const mark = { number: ++this.series.lastShift, drawer: drawer.number, day }
@@ -54,7 +51,7 @@ export class CashBook {
     return drawer.shift
   }
 
-  /** The safe's shift, which begins with its first movement. That ends a count of the safe. */
+  /** The safe's shift, which opens with its first movement. A movement ends any count of the safe in progress. */
   safeShift(): Shift {
     const drawer = this.drawer(safe)
     const shift = drawer.shift ?? this.open(drawer, drawer.rest)
@@ -62,7 +59,7 @@ export class CashBook {
     return shift
   }
 
-  /** Puts a tray into this till. The one that was in it is paused, unless its day is over. */
+  /** Puts a tray into this till. The previous tray is paused, unless its day is over. */
   putIn(shift: Shift): void {
     const { terminalId, today } = this.now
     const before = [...this.drawers.values()].find(drawer => tillOf(drawer.shift) === terminalId)?.shift
@@ -85,7 +82,7 @@ export class CashBook {
     sequences.shift = undefined
   }
 
-  /** Records a movement. One that concerns a tray stands on the business day of the tray's shift. */
+  /** Records a movement. A movement involving a tray is dated to the business day of that tray's shift. */
   move(
     moved: MovementDetails,
     { from, to, day }: { from?: Shift | undefined; to?: Shift | undefined; day: string },
@@ -119,6 +116,6 @@ const widened = (days: Shift['movedOn'], day: string): Shift['movedOn'] => {
   return [first < day ? first : day, last > day ? last : day]
 }
 
-/** The refusal for a shift whose state or place does not allow a step. */
+/** The refusal for a shift whose state or location does not allow a step. */
 export const shiftIs = (shift: Shift) =>
   new Refusal('SHIFT_IS', { drawer: shift.drawer, state: shift.state, terminalId: tillOf(shift) })

@@ -29,7 +29,7 @@ const refundOf = ({ orderId, lines }: Order, method: 'cash' | 'card') => ({
   to: { method },
 })
 
-it('names the cash that a till took before its drawer was put in, and books it to the drawer once', async () => {
+it('reports cash taken before the drawer was put in, and posts it to the drawer once', async () => {
   await using venue = await startDrawerVenue()
   const { manager, cashier } = await venue.start()
   const { rules } = await drawersWhen(manager, () => true)
@@ -57,7 +57,7 @@ it('names the cash that a till took before its drawer was put in, and books it t
   expect((await closeWith(cashier, shift, 145_00)).report.sections).toMatchObject([{ expectedMinor: 145_00 }])
 })
 
-it('counts blind, names the sale that explains a difference, and takes its correction in the office', async () => {
+it('counts blind, identifies the sale behind a discrepancy, and accepts its correction in the back office', async () => {
   await using venue = await startDrawerVenue()
   const [window, office] = [await venue.start(), await venue.start()]
   const shift = await openShift(window.cashier, 1, 100_00)
@@ -107,7 +107,7 @@ it('counts blind, names the sale that explains a difference, and takes its corre
   expect((await closeWith(office.manager, other, 0)).report.sections).toMatchObject([{ money: [] }])
 })
 
-it('makes one Z report of two closings at once, and the same one again after its orders have changed', async () => {
+it('produces one Z report from two concurrent closings, and the same report after its orders change', async () => {
   await using venue = await startDrawerVenue()
   const [one, two] = [await venue.start(), await venue.start()]
   const shift = await openShift(one.cashier, 1, 0)
@@ -133,7 +133,7 @@ it('makes one Z report of two closings at once, and the same one again after its
   await one.manager.orders.paidBack({ ...step(), orderId: byCard.orderId })
   const paymentId = byCash.payments[0]?.paymentId ?? ''
   await one.manager.orders.correctPayment({ ...step(), orderId: byCash.orderId, paymentId, method: 'card' })
-  // Neither the card's refund nor the correction of a closed shift changes this tray's cash.
+  // Neither the card refund nor the correction to a closed shift changes this tray's cash.
   expect(await closeWith(one.cashier, next, 0)).toMatchObject({
     z: 2,
     previousHash: first.hash,
@@ -146,7 +146,7 @@ it('makes one Z report of two closings at once, and the same one again after its
   expect(closingHash({ ...approved, report })).toBe(first.hash)
 })
 
-it('keeps a tray’s count without the cluster, but not the safe’s, and makes it the Z report after a restart', async () => {
+it('saves a tray count offline, but not a safe count, and turns it into the Z report after a restart', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-counts-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using venue = await startDrawerVenue()
@@ -154,7 +154,7 @@ it('keeps a tray’s count without the cluster, but not the safe’s, and makes 
   const before = await venue.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
   await venue.stop(before)
-  // A damaged file of counts does not keep the till from starting.
+  // A corrupt counts file does not prevent the till from starting.
   await writeFile(join(dataDir, 'counts.json'), '{"v":1,')
   const cutOff = await venue.start({ dataDir, endpoints: [proxy.address] })
   expect(await sellFor(cutOff.cashier, 'cash')).toMatchObject({ shift })
@@ -166,7 +166,7 @@ it('keeps a tray’s count without the cluster, but not the safe’s, and makes 
   proxy.cut()
   const [typed] = await Promise.all([
     cutOff.cashier.drawers.count({ ...step(), shift, ...euros(114_00) }),
-    // A feed that reads the cluster refuses in the same words.
+    // A feed that reads the cluster fails with the same refusal.
     expect(cutOff.cashier.orders.view({ orderId: newId() }).then(feed => feed.next())).rejects.toMatchObject({
       code: 'NO_QUORUM',
     }),
@@ -188,7 +188,7 @@ it('keeps a tray’s count without the cluster, but not the safe’s, and makes 
   })
 })
 
-it('lets a correction name a closed shift only, and answers each try with the same slip', async () => {
+it('lets a correction refer only to a closed shift, and returns the same slip on every retry', async () => {
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()
   const corrects = await openShift(manager, 1, 0)
@@ -209,7 +209,7 @@ it('lets a correction name a closed shift only, and answers each try with the sa
   expect(movements).toMatchObject([{ ...slip, corrects }])
 })
 
-it('lets no cash pass a paused tray, even where cash needs no shift', async () => {
+it('moves no cash through a paused tray, even if cash does not require a shift', async () => {
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()
   const other = await venue.start()
@@ -223,7 +223,7 @@ it('lets no cash pass a paused tray, even where cash needs no shift', async () =
   expect((await sellFor(other.cashier, 'cash')).shift).toBeUndefined()
 })
 
-it('moves no cash into or out of a counted tray, even where cash needs no shift', async () => {
+it('moves no cash into or out of a counted tray, even if cash does not require a shift', async () => {
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()
   const other = await venue.start()
@@ -247,11 +247,11 @@ it('moves no cash into or out of a counted tray, even where cash needs no shift'
   expect((await closeWith(manager, next, 135_00)).report.sections).toMatchObject([{ expectedMinor: 135_00 }])
 })
 
-it('books a sale that the cluster had lost into its shift again, at whichever till it is brought back', async () => {
+it('posts a lost sale back to its original shift, whichever till recovers it', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-lost-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using venue = await startDrawerVenue()
-  // Beside an older till the venue keeps no journal of changes, which would bring the sale back by itself.
+  // With an older till enrolled, the venue keeps no change journal, which would otherwise recover the sale automatically.
   await enrolOlderTill(venue.keys, 'T00')
   const before = await venue.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
@@ -277,7 +277,7 @@ it('books a sale that the cluster had lost into its shift again, at whichever ti
   ])
 })
 
-it('lists the safe’s Z report on the day of its count, and takes change without a reason', async () => {
+it('lists the safe’s Z report on the day of its count, and requires no reason for adding change', async () => {
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()
   const first = venue.day()

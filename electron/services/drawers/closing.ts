@@ -66,7 +66,7 @@ export function createClosings(options: DrawerOptions): Closings {
           result: closing,
         }
       }).catch((error: unknown) => {
-        // Another till was faster, and its Z report is the only one.
+        // Another till closed the shift first, and its Z report is the only one.
         if (isRefusal(error, 'SHIFT_IS') && error.data.state === 'closed') return undefined
         throw error
       })
@@ -126,7 +126,7 @@ export function createClosings(options: DrawerOptions): Closings {
   }
 }
 
-/** The last numbers of the venue, of the shift's tills and of the till that closes it. An absent till's are not known. */
+/** The last numbers of the venue, the shift's tills and the closing till. Those of an absent till are unknown. */
 function lastNumbersOf(
   { series, allSequences, now }: CashBook,
   { stints }: Shift,
@@ -146,7 +146,7 @@ function lastNumbersOf(
   }
 }
 
-/** Moves a tray's takings to the safe. @returns what stays in the drawer; in the safe, that is everything. */
+/** Moves a tray's takings to the safe. @returns the amount left in the drawer; for the safe, the full amount. */
 export function handOver(
   cash: CashBook,
   shift: Shift,

@@ -26,13 +26,13 @@ import { requireReach } from './shifts'
 
 export interface Counting
   extends Service<'drawers', 'interim' | 'toCount' | 'activity' | 'spotCount', DrawerOperator> {
-  /** @param typed when the count was typed, if that was earlier */
+  /** @param typed when the count was entered, if earlier than now */
   record(
     by: DrawerOperator,
     step: Input<'drawers', 'count'>,
     typed?: Pick<Count, 'at' | 'wasProvisional'>,
   ): Promise<void>
-  /** What a counted shift should hold, and what may explain a difference. */
+  /** The expected contents of a counted shift, and possible causes of a discrepancy. */
   compare(shift: ShiftMark): Promise<CountResult>
 }
 
@@ -56,7 +56,7 @@ export function createCounting(options: DrawerOptions): Counting {
     return { records, interim }
   }
 
-  /** The day's last shift at a till counts its card machine, unless the till drives the machine. */
+  /** The day's last shift at a till counts its card machine, unless the machine is integrated with the till. */
   async function machinesOf(shift: Shift): Promise<string[]> {
     const { drawers, terminals } = replica.state
     const sellingOn = [...drawers.values()].flatMap(({ shift: other }) =>
@@ -157,7 +157,8 @@ export function createCounting(options: DrawerOptions): Counting {
         const shift = cash.shift(mark)
         requireReach(by, shift, terminalId)
         cash.takeOut(shift, 'counting')
-        // The safe's shift began by itself, with anybody's movement. Whoever counts it answers for it.
+        // The safe's shift opens automatically with anyone's movement, so the person who counts it takes responsibility
+        // for it.
         if (shift.drawer === safe) shift.cashier = by.username
         shift.counts.push({ ...counted, cardsExpected: {}, at: cash.now.at, by: by.username, ...typed })
         shift.counts = (await withCardsExpected(options, shift)).counts
@@ -177,7 +178,7 @@ export function createCounting(options: DrawerOptions): Counting {
           shift: mark.number,
         }
         const likely = causesOf(difference, records, loose, givenUpAmong(lostSalesIn(replica.state)))
-        // Where the books lack something, a sale or a banknote of the same sum is chance.
+        // If records are missing after a restore, a sale or banknote of the same amount is just a coincidence.
         return [
           currency,
           shift.restoredWithout

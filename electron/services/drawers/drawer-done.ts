@@ -3,7 +3,7 @@ import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
 import type { Shift } from '#shared/drawers/shift'
 
-/** What this till has just recorded about a drawer. It is told once, never for a repeated request. */
+/** A drawer step that this till has just recorded. Emitted once, and never for a retried request. */
 export type DrawerDone =
   /** `isHere`: the tray was in this till, so its drawer must open. */
   | { is: 'opened' | 'put-in' | 'taken-out'; shift: Shift; isHere: boolean }

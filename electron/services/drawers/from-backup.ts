@@ -3,11 +3,11 @@ import { type Shift, safe } from '#shared/drawers/shift'
 import { absentTills } from '../../terminal/absent-tills'
 import type { Uses } from '../../terminal/uses'
 
-/** Marks a shift that was open in a restored backup, if an absent till may have gone on with it or closed it. */
+/** Marks a shift that was open in a restored backup, if an absent till may have continued or closed it. */
 export function markedIfRestored(options: Uses<'replica' | 'terminalId'>, shift: Shift): Shift {
   const tills = absentTills(options).filter(
     ({ terminalId, isDue, gap }) =>
-      // No shift begins while the numbers on paper are due.
+      // No shift can open until the last numbers have been entered from paper, so any open shift is from the backup.
       (isDue || shift.number <= (gap?.lastShift ?? 0)) &&
       (shift.drawer === safe || shift.stints.some(stint => stint.terminalId === terminalId)),
   )

@@ -8,7 +8,7 @@ import { closeShift, openShift } from '../../tools/testing/shifts'
 import { startTerminal } from '../../tools/testing/terminal'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-it('gives no number again that it gave before a restart, and seals the last Z report that is left', async () => {
+it('never reuses a number issued before a restart, and seals the last remaining Z report', async () => {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-numbers-'))

@@ -9,20 +9,23 @@ import type { TerminalParts } from '../../terminal/uses'
 import { skipping } from './skipping'
 
 /**
- * The highest numbers that this till has seen any till give. They are kept in its data folder, so that a cluster that
- * was restored from a backup does not give them again.
+ * The highest numbers that this till has seen any till issue. They are stored in its data folder, so that a cluster
+ * restored from a backup does not reuse them.
  */
 export interface GivenNumbers {
-  /** Whether this till knows of numbers that come after these. */
+  /** Whether this till has seen higher numbers than these. */
   isAheadOf(numbers: LastDrawerNumbers): boolean
   /** Resolves once these numbers are on disk, or the failure is logged. */
   note(numbers: LastDrawerNumbers): Promise<void>
   /**
-   * Moves the venue's series past the numbers that the cluster has lost. The audit record explains the gap.
+   * Advances the venue's series past the numbers that the cluster has lost. The audit record explains the gap.
    * @throws ClusterFailure
    */
   skipLost(): Promise<void>
-  /** Notes what other tills give, and skips what is lost. It must begin after the book knows the till's journal. */
+  /**
+   * Tracks the numbers that other tills issue, and skips lost ones. Must start after the audit log has been given the
+   * till's journal.
+   */
   follow(): BackgroundJob
 }
 

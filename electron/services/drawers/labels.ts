@@ -1,7 +1,7 @@
 import type { Closing, ShiftReport } from '#shared/drawers/report'
 import type { ReplicaState } from '../../data/replica'
 
-/** What the events of a report and their price types are called now. */
+/** The current names of a report's events and their price types. */
 export function labelsOf({ inventories }: ReplicaState, { sections }: ShiftReport): Closing['labels'] {
   const labels: Closing['labels'] = {}
   for (const { eventId, priceType } of sections.flatMap(({ tickets }) => tickets)) {

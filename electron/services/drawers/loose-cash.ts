@@ -17,7 +17,7 @@ export const readPostedOutside = async (connection: Connection, shift: Shift) =>
     ({ posting }) => !posting.shift && posting.day === shift.day,
   )
 
-/** The cash of those postings that no drawer has taken in yet. */
+/** The cash from those postings that has not yet been assigned to a drawer. */
 export async function readLooseCash(connection: Connection, shift: Shift, revision?: number) {
   const moved = await readDays(connection, keyspace.movement, [shift.day, shift.day], revision)
   return looseCashOf(await readPostedOutside(connection, shift), moved.map(keyspace.movement.read))

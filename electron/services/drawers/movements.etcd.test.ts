@@ -6,7 +6,7 @@ import { startGoodsVenue, stepOn } from '../../tools/testing/goods-venue'
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const milk = { kind: 'petty-cash', currency: 'EUR', reason: 'Milk' } as const
 
-it('asks before more leaves a drawer than it holds, and books a second try once', async () => {
+it('asks before removing more than a drawer holds, and records a retry only once', async () => {
   await using venue = await startGoodsVenue()
   const pay = (amountMinor: number, operationId = newId()) =>
     venue.manager.drawers.move({ ...milk, shift: venue.shift, unlessShort: true, operationId, amountMinor })
@@ -16,7 +16,7 @@ it('asks before more leaves a drawer than it holds, and books a second try once'
   expect(await venue.figures()).toMatchObject({ expectedMinor: 0 })
 })
 
-it('reverses a movement once, and a spot check tells its difference while the shift goes on', async () => {
+it('reverses a movement once, and a spot check reports its discrepancy without ending the shift', async () => {
   await using venue = await startGoodsVenue()
   const { cashier, shift } = venue
   const moved = await cashier.drawers.move({ ...milk, shift, operationId: newId(), amountMinor: 45_00 })
@@ -35,7 +35,7 @@ it('reverses a movement once, and a spot check tells its difference while the sh
   })
 })
 
-it('needs a supervisor for a large cash out and a refund, unless the venue lets a cashier go on alone', async () => {
+it('requires a supervisor for a large cash out or a refund, unless the venue lets a cashier proceed alone', async () => {
   await using venue = await startGoodsVenue()
   const { cashier, manager, shift } = venue
   const order = await sellFor(cashier, 'cash')

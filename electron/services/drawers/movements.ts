@@ -30,7 +30,7 @@ export interface Witnesses {
   check(asking: Actor, username: string, pin: string): Promise<unknown>
 }
 
-/** @throws Refusal unless another supervisor confirms, where the venue's rules ask for one or one is named */
+/** @throws Refusal unless another supervisor confirms, when the venue's rules require a witness or one is named */
 export async function requireWitness(
   { replica, witnesses }: Pick<DrawerOptions, 'replica'> & { witnesses: Witnesses },
   by: Actor,
@@ -43,12 +43,12 @@ export async function requireWitness(
   if (witness) await witnesses.check(by, witness.username, witness.pin)
 }
 
-/** What the audit trail says of a movement. */
+/** A movement's details for the audit trail. */
 export function movementDetail({ number, day, kind, amountMinor, currency, from, to, witness }: Movement) {
   return { number, day, kind, amountMinor, currency, from: from?.number, to: to?.number, witness }
 }
 
-/** Records cash that moves without a sale. One transaction changes both drawers, so no cent is ever between them. */
+/** Records cash that moves without a sale. One transaction updates both drawers, so no money is ever unaccounted for. */
 export function createMovements(
   options: DrawerOptions & { witnesses: Witnesses },
 ): Service<'drawers', 'move' | 'reverse', DrawerOperator> {
@@ -65,7 +65,7 @@ export function createMovements(
         isAboveCashOutLimit(moved, rules) &&
         reaches(replica.state, formatVersions.changes)
       if (lacksApproval && !(isAlone && rules.goesOnAlone)) throw new Refusal('APPROVAL_NEEDED', {})
-      // A second try must not stumble over the cash that its first try has taken.
+      // Skip this check on a retry, because the first attempt has already removed the cash.
       if (unlessShort && way.from !== 'outside' && !(await connection.get(keyspace.step.key(operationId))))
         await requireHeld(connection, way.from === 'drawer' ? (mark?.drawer ?? safe) : safe, moved)
       if (corrects) found(await connection.get(closingKey(corrects)), 'shift', String(corrects.number))
@@ -152,7 +152,7 @@ export async function requireHeld(
   if (amountMinor > (heldMinor ?? 0)) throw new Refusal('HOLDS_LESS', { isSafe: drawer === safe })
 }
 
-/** The movement that an earlier try has recorded, from its audit record. */
+/** The movement recorded by an earlier attempt, read from its audit record. */
 async function movedBefore(connection: Connection, operationId: string) {
   const { step, audit } = keyspace
   const read = async (key: string) => found(await connection.get(key), 'movement', operationId)

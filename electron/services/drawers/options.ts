@@ -5,7 +5,7 @@ import type { GivenNumbers } from './given-numbers'
 
 export interface DrawerOptions extends TerminalParts {
   given: GivenNumbers
-  /** Called after a step, unless it was a repetition. */
+  /** Called after a step, unless it was a retry. */
   tell(done: DrawerDone | undefined): void
 }
 

@@ -10,7 +10,7 @@ import { openShift } from '../../tools/testing/shifts'
 import { startTerminal } from '../../tools/testing/terminal'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-it('closes a shift with its provisional count once the numbers on paper are entered', async () => {
+it('closes a shift with its provisional count once the last numbers are entered from paper', async () => {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-paper-'))

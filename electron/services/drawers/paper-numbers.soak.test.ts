@@ -19,7 +19,7 @@ const oneShift = async (page: TerminalClient, drawer: number) =>
 const settle = async (page: TerminalClient, tickets: number) =>
   page.reports.settle({ ...(await settlementAt(page, tickets)), paidBy: 'transfer' })
 
-/** A till that has never compared its journal is not awaited, and each does so just after its start. */
+/** Recovery only waits for tills that have compared their journal, which each till does just after start-up. */
 async function backUp(venue: RestoringVenue) {
   const haveCompared = async () =>
     Object.values(await venue.stored('terminal:')).every(text => text.includes('comparedWith'))
@@ -27,7 +27,7 @@ async function backUp(venue: RestoringVenue) {
   return venue.backUp()
 }
 
-it('gives no number again on a new computer, whose id a dead till had, and names what is missing', async () => {
+it('reuses no number on a new computer that has a dead till’s id, and lists what is missing', async () => {
   await using venue = await startRestoringVenue()
   const first = await venue.start('first')
   await programAt(await serveApi(first.page), await makeKey(first.page, 'sell'))(
@@ -90,7 +90,7 @@ it('gives no number again on a new computer, whose id a dead till had, and names
   expect(await auditOf(venue)).toContain('up to T12-000001, T12-R000001 and T12-I000004 were skipped')
 }, 240_000)
 
-it('asks nothing with all tills on, and once after each restore without one', async () => {
+it('asks for nothing if all tills are on, and asks once after each restore if one is absent', async () => {
   await using venue = await startRestoringVenue()
   const [{ page }, south] = [await venue.start('north'), await venue.start('south')]
   const backup = await backUp(venue)
@@ -125,7 +125,7 @@ it('asks nothing with all tills on, and once after each restore without one', as
   expect(await oneShift(page, 2)).toMatchObject({ z: 4 })
 }, 240_000)
 
-it('marks the shift of a dead till as from the backup, and asks each new till for its own numbers', async () => {
+it('marks a dead till’s shift as restored from backup, and asks each new till for its own numbers', async () => {
   await using venue = await startRestoringVenue()
   const first = await venue.start('first')
   const shift = await openShift(first.page, 1, 10_00)

@@ -24,7 +24,7 @@ export function asksPaperOf(options: Uses<'replica' | 'terminalId'>) {
   return tills.length > 0 ? tills.map(tillName) : undefined
 }
 
-/** The same at a till that joined after the restore. Another till's answer does not tell this one's numbers. */
+/** Like `asksPaperOf`, for a till that joined after the restore. Numbers entered at another till do not cover this till's own. */
 export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
   const { state, epoch } = options.replica
   const tills = state.terminals.get(options.terminalId)?.ownPaperDueIn === epoch ? absentTills(options) : []
@@ -32,8 +32,8 @@ export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
 }
 
 /**
- * After a restore, a person reads from paper what an absent till cannot tell. That includes this till's own numbers:
- * two new computers that restore the same backup, one after the other, get the same id.
+ * After a restore, a user enters an absent till's last numbers from printed documents. This includes this till's own
+ * numbers, because two new computers that restore the same backup one after the other get the same id.
  */
 export function createPaperNumbers(
   options: DrawerOptions,
@@ -70,7 +70,7 @@ export function createPaperNumbers(
           const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
           if (await auditLog.wasAdministered(operationId)) return
           const [skipsOwn, skipsVenue] = [tillSeries.some(isHigher), venueSeries.some(isHigher)]
-          // Somebody else has answered. That is only worth a refusal if this answer knows more.
+          // Someone else has already entered the numbers. Refuse only if these numbers are higher.
           if (due.length === 0 && !skipsOwn && !skipsVenue) return
           if (due.length === 0) break
           const [wrong] = wrongNumbers(known, paper)
@@ -83,7 +83,7 @@ export function createPaperNumbers(
             { actor, action: 'paper-numbers-entered', subject: seriesKey, detail: { numbers: paper } },
             ...skipped.map(({ entry }) => entry),
           ]
-          // The ledger moves with the step's first record, so that one must explain it.
+          // The sequences advance with the step's first audit record, so that record must explain the gap.
           if (skipsOwn)
             entries.unshift({ actor, action: 'numbers-skipped', subject: auditLog.key, detail: own })
           const [entry, ...moreEntries] = entries

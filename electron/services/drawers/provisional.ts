@@ -12,10 +12,13 @@ import { asksPaperOf } from './paper-numbers'
 
 const lookAgainMs = 500
 
-/** Counts that were typed while the cluster did not answer. They outlive a restart. */
+/** Counts entered while the cluster was unreachable. They survive a restart. */
 export interface ProvisionalCounts {
   list(): ProvisionalCount[]
-  /** Keeps a count until it has closed its shift. A shift's first count stays. @throws Refusal `DISK_FAILED` */
+  /**
+   * Keeps a count until it has been used to close its shift. Only a shift's first count is kept. @throws Refusal
+   * `DISK_FAILED`
+   */
   add(count: ProvisionalCount): Promise<ProvisionalCount>
   close(): Promise<void>
 }
@@ -44,7 +47,7 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
     return writing
   }
 
-  /** The Z report gets its number only when somebody has entered the last one on paper. */
+  /** The Z report cannot be numbered until someone has entered the last number from paper. */
   async function onceNumbered(close: () => Promise<unknown>): Promise<unknown> {
     for (;;) {
       try {
@@ -58,7 +61,7 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
   }
 
   async function closeWith({ operationId, shift, counted, at, by: username }: ProvisionalCount) {
-    // The counter's right to this tray was checked when the count was typed.
+    // The user's access to this tray was already checked when the count was entered.
     const by = { username, role: 'manager' as const }
     try {
       await counting.record(by, { operationId, shift, counted }, { at, wasProvisional: true })

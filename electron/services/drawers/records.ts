@@ -11,11 +11,11 @@ import { orderIdIn } from '../orders'
 const pageSize = 2_000
 const backwardsPageSize = 500
 
-/** Whether a step may have made money due back. A reservation gives up its deposit without a posting. */
+/** Whether a step may have made a refund due. A reservation's deposit can become refundable without a posting. */
 export const mayOweMoney = ({ posting, action }: Partial<Pick<AuditRecord, 'posting' | 'action'>>): boolean =>
   (posting?.heldMinor ?? 0) > 0 || Boolean(action?.startsWith('reservation-'))
 
-/** Everything that happened in a shift, at one revision. `mayOwe` has the ids of the orders that it may have left due. */
+/** Everything that happened in a shift, at one revision. `mayOwe` lists the ids of orders that may have a refund due. */
 export async function readRecords(
   connection: Connection,
   shift: Shift,
@@ -40,7 +40,7 @@ export async function readRecords(
   }
 }
 
-/** The postings of these tills from a business day on, whatever their shift. Reads each trail backwards to that day. */
+/** The postings of these tills since a business day, regardless of shift. Reads each audit trail backwards to that day. */
 export async function readSince(connection: Connection, tills: string[], day: string): Promise<OrderPosting[]> {
   const posted: OrderPosting[] = []
   for (const terminalId of tills) {
@@ -56,7 +56,7 @@ export async function readSince(connection: Connection, tills: string[], day: st
   return posted
 }
 
-/** The keys of a kind whose first part is a day, from one day to another. */
+/** Reads a date range of keys whose first part is a day. */
 export const readDays = (
   connection: Connection,
   kind: Pick<Aggregate, 'prefix'>,

@@ -29,11 +29,11 @@ import { createShifts, requireReach } from './shifts'
 /** The venue's drawers: their shifts, movements, counts and Z reports. */
 export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, DrawerOperator> {
   readonly state: ObservableState<DrawersState>
-  /** What a step on the drawers needs beside the till's parts. Settlements are such steps too. */
+  /** The dependencies of a drawer step, in addition to the till's parts. Settlements are drawer steps too. */
   readonly forSteps: Pick<DrawerOptions, 'given' | 'tell'>
   /** Calls `listener` after each step at this till. The listener must not throw. */
   onDone(listener: (done: DrawerDone) => void): void
-  /** Whether a provisional count of the shift waits, so that nothing more may be sold into it. */
+  /** Whether the shift has a pending provisional count, in which case it accepts no more sales. */
   isCounted(shift: number): boolean
   stop(): Promise<void>
 }
@@ -62,7 +62,7 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
   }
   const provisional = await openProvisionalCounts({ ...options, kept, counting, closings, onChange })
   const state = toldState(stateOf(parts, provisional.list()))
-  // Heartbeats bring the change of the business day.
+  // Heartbeats trigger the update when the business day changes.
   const stopListening = replica.onChange(({ anew, drawers, welcome, presences, kinds }) => {
     const isOfNumbers = [keyspace.series, keyspace.terminal, keyspace.era].some(({ name }) => kinds.has(name))
     if (anew || drawers || welcome || isOfNumbers || presences.size > 0) onChange()
@@ -86,7 +86,8 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
         await counting.record(by, step)
       } catch (error) {
         const shift = replica.state.drawers.get(drawerKey(step.shift.drawer))?.shift
-        // Other tills may go on selling into their trays and dropping into the safe, so those counts would not hold.
+        // Other tills may still be selling into their trays and dropping cash into the safe, so a count of those would be
+        // unreliable.
         const isAtHand =
           shift?.number === step.shift.number &&
           shift.drawer !== safe &&

@@ -23,7 +23,7 @@ import { readOrders } from '../orders'
 
 const changed = { code: 'EDITED_MEANWHILE' }
 
-it('settles an event once, pays out of the safe, and puts what comes later on supplements', async () => {
+it('settles an event once, pays out of the safe, and puts later activity on supplementary settlements', async () => {
   await using venue = await startDrawerVenue()
   const [{ manager: one }, { manager: other, cashier }] = [await venue.start(), await venue.start()]
   const closed = async () => (await one.reports.settlements({})).settlements

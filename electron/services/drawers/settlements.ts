@@ -31,7 +31,7 @@ interface SettlementOptions extends DrawerOptions {
 
 export type Settlements = Service<'reports', 'settlements' | 'settle'>
 
-/** Closes settlements with promoters. Each is a step on the drawers, so no two are ever closed side by side. */
+/** Closes settlements with promoters. Each is a drawer step, so two are never closed concurrently. */
 export function createSettlements(options: SettlementOptions): Settlements {
   const { connection, warehouse, venue, letterhead, tell } = options
   const { settlement: kind } = keyspace
@@ -41,7 +41,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
   async function readStatement(eventIds: readonly string[], currency: string, closed: readonly Settlement[]) {
     const covered = scopeOf(closed, eventIds, currency)?.eventIds ?? []
     const [page] = await warehouse.read([statementQuestion(covered, currency)])
-    // A copy that is behind an earlier settlement would take back what that one has paid.
+    // A reporting copy that predates an earlier settlement would reverse that settlement's payment.
     if (!page || closed.some(({ revision }) => revision > page.revision))
       throw new Refusal('REPORTS_NOT_READY', {})
     return { revision: page.revision, ...statementIn(page) }
@@ -96,7 +96,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
   }
 }
 
-/** The safe pays the promoter, or takes what the promoter owes. */
+/** Pays the promoter from the safe, or puts the amount that the promoter owes into it. */
 function payAtSafe(cash: CashBook, draft: SettlementDraft, witness?: string) {
   const { currency, dueMinor } = draft
   const reason = markOfPaper(draft)

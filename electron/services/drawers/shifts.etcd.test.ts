@@ -16,7 +16,7 @@ import { cash, newSale, standing } from '../../tools/testing/terminal'
 const step = () => ({ operationId: newId() })
 const charged = { by: 'device', outcome: 'charged' } as const
 
-/** A sale of one standing place whose first payment, a card, has no answer yet. */
+/** A sale of one standing place whose first payment, by card, is still pending. */
 async function waitingFor(page: TerminalClient, payments: Input<'selling', 'beginPayment'>['payments']) {
   const sale = newSale()
   await page.selling.hold({ ...sale, wanted: standing(1) })
@@ -24,7 +24,7 @@ async function waitingFor(page: TerminalClient, payments: Input<'selling', 'begi
   return { orderId: order.orderId, paymentId: order.payments[0]?.paymentId ?? '' }
 }
 
-it('takes no cash without a shift, but cards, until a manager switches the rule off', async () => {
+it('accepts cards but no cash without a shift, until a manager turns the rule off', async () => {
   await using venue = await startDrawerVenue()
   const { cashier, manager } = await venue.start()
   await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT', data: { why: 'none' } })
@@ -43,7 +43,7 @@ it('takes no cash without a shift, but cards, until a manager switches the rule 
   expect(await sellFor(cashier, 'cash')).toMatchObject({ number: 'T01-000002' })
 })
 
-it('lets a tray go from till to till, and the queue go on in the next tray', async () => {
+it('lets a tray move between tills while sales continue in the next tray', async () => {
   await using venue = await startDrawerVenue()
   const [one, two] = [await venue.start(), await venue.start()]
   const shift = await openShift(one.cashier, 1, 100_00)
@@ -58,13 +58,13 @@ it('lets a tray go from till to till, and the queue go on in the next tray', asy
   await one.cashier.drawers.takeOut(pause)
   await expect(sellFor(one.cashier, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT' })
   await two.cashier.drawers.putIn({ ...step(), shift })
-  // A late repetition does nothing.
+  // A late retry has no effect.
   await one.cashier.drawers.takeOut(pause)
   await sellFor(two.manager, 'cash', 2)
 
   const next = await openShift(two.cashier, 2, 50_00)
   expect(await sellFor(two.cashier, 'cash', 4)).toMatchObject({ shift: next })
-  // The tray that had to make room can go on, until it is taken out for its count.
+  // The displaced tray can be put back in until it is taken out for counting.
   await one.cashier.drawers.putIn({ ...step(), shift })
   await one.cashier.drawers.takeOut({ ...step(), shift, to: 'counting' })
   await expect(two.cashier.drawers.putIn({ ...step(), shift })).rejects.toMatchObject({
@@ -88,7 +88,7 @@ it('lets a tray go from till to till, and the queue go on in the next tray', asy
   })
 })
 
-it('has every sale of a till that sells on while a supervisor closes its drawer, and no later one', async () => {
+it('includes every sale made while a supervisor closes the till’s drawer, and none made afterwards', async () => {
   await using venue = await startDrawerVenue()
   const [window, office] = [await venue.start(), await venue.start()]
   const shift = await openShift(window.cashier, 1, 0)
@@ -155,7 +155,7 @@ it('opens and sells on the venue’s day at a till whose clock is a day ahead', 
   expect(await sellFor(cashier, 'cash')).toMatchObject({ shift })
 })
 
-it('moves cash between trays, the safe and the outside, with a witness where the venue wants one', async () => {
+it('moves cash between trays, the safe and the outside, with a witness if the venue requires one', async () => {
   await using venue = await startDrawerVenue()
   const { cashier, manager } = await venue.start()
   const moved = (amountMinor: number) => ({ ...step(), amountMinor, currency: 'EUR', reason: 'Because' })
@@ -187,7 +187,7 @@ it('moves cash between trays, the safe and the outside, with a witness where the
   await cashier.drawers.count({ ...step(), shift, counted: { cash: { EUR: 65_80 } } })
   const tray = await cashier.drawers.close({ ...step(), shift, restMinor: 60_00 })
   expect(tray).toMatchObject({ rest: { EUR: 60_00 }, report: { sections: [{ expectedMinor: 65_80 }] } })
-  // The rest is the next float, and the safe is not touched for it.
+  // The remainder becomes the next float, so nothing is taken from the safe.
   await openShift(cashier, 1, 60_00)
   await manager.drawers.move({ ...moved(35_80), kind: 'bank-bag' })
 
@@ -210,7 +210,7 @@ it('moves cash between trays, the safe and the outside, with a witness where the
   ])
 })
 
-it('keeps cash that waited beside a card in the tray that took it', async () => {
+it('keeps the cash part of a pending card sale in the tray that took it', async () => {
   await using venue = await startDrawerVenue()
   const { cashier } = await venue.start()
   const first = await openShift(cashier, 1, 0)
@@ -221,7 +221,7 @@ it('keeps cash that waited beside a card in the tray that took it', async () => 
   expect((await closeWith(cashier, next, 0)).report.sections).toMatchObject([{ money: [] }])
 })
 
-it('goes on beside an unreadable drawer or ledger, and never writes over it', async () => {
+it('keeps working despite an unreadable drawer or sequence record, and never overwrites it', async () => {
   await using venue = await startDrawerVenue()
   const { cashier } = await venue.start()
   const keys = ['drawer:2', 'ledger:T09']

@@ -9,7 +9,7 @@ import { type CashBook, shiftIs } from './cash-book'
 import type { DrawerDone } from './drawer-done'
 import type { DrawerOptions, DrawerOperator } from './options'
 
-/** Opens shifts, and moves their trays into tills and out of them. */
+/** Opens shifts, and moves their trays into and out of tills. */
 export function createShifts(
   options: DrawerOptions,
 ): Service<'drawers', 'open' | 'putIn' | 'takeOut' | 'takeOver', DrawerOperator> {
@@ -83,7 +83,7 @@ export function createShifts(
   }
 }
 
-/** Only a manager handles the safe, or a tray that is in another till. @throws Refusal `FORBIDDEN`, `SHIFT_IS` */
+/** Only a manager may handle the safe, or a tray in another till. @throws Refusal `FORBIDDEN`, `SHIFT_IS` */
 export function requireReach(by: DrawerOperator, shift: Shift, terminalId: string): void {
   if (mayCall('manager', by.role)) return
   if (shift.drawer === safe) throw new Refusal('FORBIDDEN', { needs: 'manager' })

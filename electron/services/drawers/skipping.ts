@@ -9,7 +9,7 @@ import { venueToday } from '../../terminal/venue-day'
 
 type NumberSkipDependencies = Uses<'connection' | 'replica' | 'clock'>
 
-/** The write that moves the venue's series past `given`, and the audit record that explains the gap. */
+/** The write that advances the venue's series past `given`, and the audit record that explains the gap. */
 export async function skipping(options: NumberSkipDependencies, actor: string, series: DrawerNumberSeries, given: LastDrawerNumbers) {
   const detail = { from: highest(series), to: highest(series, given) }
   const next: DrawerNumberSeries = { ...series, ...detail.to }
@@ -25,7 +25,7 @@ export async function skipping(options: NumberSkipDependencies, actor: string, s
   return { write: put(seriesKey, keyspace.series.encode(next)), entry }
 }
 
-/** What was lost belongs to a shift that is open again, or to one that began after the last that is known. */
+/** The lost records belong either to a shift that is open again, or to one that began after the last known shift. */
 export async function daysInDoubt({
   connection,
   replica: { state },

@@ -36,7 +36,7 @@ describe('a cancelled event', () => {
     return all
   }
 
-  it('has its baskets freed and its orders refunded, each once', async () => {
+  it('has its baskets released and its orders refunded, each exactly once', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     await sellSeats(north, 0, 1)
@@ -64,7 +64,7 @@ describe('a cancelled event', () => {
     await refusedWith('NOT_ON_SALE', north.events.setEventState(by, { eventId, state: 'on-sale' }))
   })
 
-  it('is gone on with by another terminal where the first one died', async () => {
+  it('is resumed by another terminal if the first one dies', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     for (let n = 0; n < 6; n++) await sellSeats(north, n * 2, n * 2 + 1)
@@ -78,7 +78,7 @@ describe('a cancelled event', () => {
       auditLog: north.auditLog,
       log: quietLog,
       async refundEvent(who, step) {
-        // Done, and its answer never heard: what a crash in the middle leaves behind.
+        // The refund commits but its response is lost, as after a crash part-way through.
         if (++refunds > 3) throw new ClusterFailure('outcome-unknown', 'the power went')
         await north.selling.refundEvent(who, step)
       },
@@ -118,7 +118,7 @@ describe('a cancelled event', () => {
     await south.caughtUp()
   })
 
-  it('waits for the last word on an order that is being paid', async () => {
+  it('waits for the outcome of an order that is being paid', async () => {
     await using north = await start('T01')
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(3) })

@@ -9,18 +9,18 @@ import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { orderIdsToRefund } from '../orders'
 
-/** Refunds one order of a cancelled event. Sent again with its `operationId` it is the same step, at any terminal. */
+/** Refunds one order of a cancelled event. A retry with the same `operationId` is idempotent, at any terminal. */
 export type RefundEvent = (
   by: { username: string; name: string },
   step: { orderId: string; operationId: string; eventId: string },
 ) => Promise<unknown>
 
 /**
- * Completes every cancellation that is this terminal's, or whose terminal is gone: frees baskets, refunds order by
- * order, and marks the cancellation as done.
+ * Completes every cancellation owned by this terminal or by one that is gone: releases baskets, refunds each order, and
+ * marks the cancellation as done.
  */
 export interface Cancellations extends BackgroundJob {
-  /** Frees every basket that has a place of this event, including its other places. */
+  /** Releases every basket that has a place at this event, including the basket's other places. */
   freeBaskets(eventId: string): Promise<void>
 }
 
@@ -31,7 +31,7 @@ interface CancellationsOptions extends TerminalParts {
 export function createCancellations(options: CancellationsOptions): Cancellations {
   const { connection, replica, terminalId, refundEvent, log } = options
 
-  /** Repeats until a scan finds no basket with places of the event: a basket that moves meanwhile gets a new key. */
+  /** Repeats until a scan finds no basket with places at the event, because a basket that moves during a scan gets a new key. */
   const freeBaskets = async (eventId: string) => {
     for (let isLeft = true; isLeft; ) {
       isLeft = false
@@ -54,7 +54,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
         await refundEvent(by, { orderId, eventId, operationId: cancellingStep(cancellation, orderId) })
         refunded++
       } catch (error) {
-        // The order is being paid, or is unreadable here. The cancellation stays open and retries it at the next look.
+        // The order is being paid, or is unreadable here. The cancellation stays open and retries it on the next run.
         if (!isRefusal(error)) throw error
         log.info(
           { 'event.action': 'event-refund-waits', 'order.id': orderId, err: error },

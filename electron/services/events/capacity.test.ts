@@ -12,7 +12,7 @@ const area = fc
     return { capacity, withdrawn: slots('withdrawn'), claimed: new Set(slots('claimed')) }
   })
 
-it('leaves exactly the places that were wanted, all claims inside, and withdraws no number that somebody has', () => {
+it('leaves exactly the requested places, keeps all claims in range, and withdraws no claimed number', () => {
   fc.assert(
     fc.property(area, fc.nat(80), ({ claimed, ...before }, wanted) => {
       const plan = planCapacity(before, wanted, slot => claimed.has(slot) || before.withdrawn.includes(slot))

@@ -10,7 +10,7 @@ import { type Replica, stateOf } from '../../data/replica'
 import type { Actor, AuditLog } from '../../terminal/audit-log'
 import { isToSet, readTypes, rewritten } from './edits'
 
-/** What becomes of a standing area: its numbers end at `capacity`, and some below that are kept from sale. */
+/** The result of resizing a standing area: its numbers end at `capacity`, and some below that are withheld from sale. */
 export interface CapacityPlan {
   capacity: number
   /** The numbers to block, and the numbers to unblock. */
@@ -23,10 +23,10 @@ const movedAtOnce = 2_000
 const tries = 8
 
 /**
- * Plans how to resize an area to `wanted` places. Numbers are given out at random, so high numbers are often claimed.
- * The end moves down as far as it can, and the remaining surplus is withdrawn number by number.
- * @param isClaimed whether somebody has a number; a withdrawn one is nobody's
- * @returns nothing when more than `wanted` are claimed
+ * Plans how to resize an area to `wanted` places. Numbers are allocated at random, so high numbers are often claimed. The
+ * upper bound is lowered as far as possible, and the remaining surplus is withdrawn number by number.
+ * @param isClaimed whether a number is claimed; a withdrawn number is not
+ * @returns undefined if more than `wanted` places are claimed
  */
 export function planCapacity(
   area: { capacity: number; withdrawn: readonly number[] },
@@ -43,7 +43,7 @@ export function planCapacity(
     }
   if (claimed > wanted) return undefined
   const capacity = Math.max(end, wanted)
-  // Numbers past the new end need no block. Below the end, keep or add blocks until they cover the surplus.
+  // Numbers above the new upper bound need no block. Below it, keep or add blocks until they cover the surplus.
   const before = area.withdrawn.filter(slot => slot < capacity).sort((a, b) => a - b)
   const surplus = capacity - wanted
   const kept = before.slice(0, surplus)
@@ -55,9 +55,9 @@ export function planCapacity(
 }
 
 /**
- * Resizes a standing area, at most down to the number of claimed places. The transaction compares that no claim of the
- * area was written since it was read. It also rewrites every ticket type, so that a hold chosen for the old size
- * retries. Blocks compare the area itself.
+ * Resizes a standing area, but never below the number of claimed places. The transaction checks that no claim in the area
+ * has been written since it was read. It also rewrites every ticket type, so that a hold chosen for the old size retries.
+ * Blocks compare the area itself.
  * @throws Refusal `NOT_FOUND`, `CAPACITY_CLAIMED`, `LIMIT_EXCEEDED`, `EDITED_MEANWHILE`
  */
 export async function setCapacity(
@@ -76,7 +76,7 @@ export async function setCapacity(
     const places = area.capacity - (area.withdrawn ?? []).length
     if (!isToSet(area.name, { now: places, seen: seenCapacity, wanted })) return area
     const isClaimed = (slot: number) => stateOf(kept.claims, slot) !== slotState.free
-    // A number whose block was removed by hand is no longer withdrawn.
+    // A number whose block was removed manually is no longer withdrawn.
     const withdrawn = (area.withdrawn ?? []).filter(slot => stateOf(kept.claims, slot) === slotState.blocked)
     const plan = planCapacity({ capacity: area.capacity, withdrawn }, wanted, isClaimed)
     if (!plan) {

@@ -10,7 +10,7 @@ import { reaches } from '../../terminal/format-version'
 import { knownEvents, openEvents } from './known-events'
 import { entriesOf } from './lists/entries'
 
-/** What an event of this venue can be made of: its halls, sections and lists; and what is on already. */
+/** The options for creating an event: the venue's halls, sections and lists, and the events already scheduled. */
 export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
   const venue = venueOf(state)
   const names = (list: VenueListName) => entriesOf(state, list, nowMs).map(({ name }) => name)
@@ -50,7 +50,7 @@ function scheduleOf(state: ReplicaState, nowMs: number): Scheduled[] {
     .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
 }
 
-/** By the hall's name, and within a hall in the order of its layouts. */
+/** Sorted by hall name, then in the order of each hall's layouts. */
 function planChoices(state: ReplicaState, venueId: string, events: readonly Event[]): PlanChoice[] {
   const inUse = new Set(events.flatMap(({ plan }) => (plan ? planKey(plan) : [])))
   const versions = [...state.plans].flatMap(([key, { value }]) =>

@@ -2,13 +2,13 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection, KeyValue } from '../../cluster/etcd/model'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 
-/** Nobody has a place of the area: nothing is sold, reserved, held or blocked. */
+/** A comparison that fails if any place in the area is sold, reserved, held or blocked. */
 export function nothingClaimed(eventId: string, areaId: string): Compare {
   const { key, rangeEnd } = claimsOf(eventId, areaId)
   return { key, rangeEnd, target: 'create', is: '=', revision: 0 }
 }
 
-/** @throws Refusal `STILL_CLAIMED` when somebody has such a place now */
+/** @throws Refusal `STILL_CLAIMED` if any such place is currently claimed */
 export async function requireNothingClaimed(
   connection: Connection,
   { name, eventId, areaId }: { name: string; eventId: string; areaId: string },
@@ -18,7 +18,7 @@ export async function requireNothingClaimed(
   if (count > 0) throw new Refusal('STILL_CLAIMED', { name, claimed: count })
 }
 
-/** The block that a claim is, unless it is another claim, is unreadable, or keeps a place for a lost sale. */
+/** Decodes a claim as a block. Undefined if it is another kind of claim, is unreadable, or keeps a place for a lost sale. */
 export function houseBlockIn(kv: KeyValue) {
   const decoded = keyspace.claim.decode(kv.value)
   return decoded.ok && decoded.value.state === 'block' && !decoded.value.lostSale ? decoded.value : undefined
@@ -26,8 +26,8 @@ export function houseBlockIn(kv: KeyValue) {
 
 /**
  * Reads all claims of an event.
- * @returns the compare that no claim has been written since
- * @throws Refusal `STILL_CLAIMED` when a place is sold, reserved, held, or kept for a lost sale
+ * @returns a comparison that fails if any claim has been written since
+ * @throws Refusal `STILL_CLAIMED` if a place is sold, reserved, held, or kept for a lost sale
  */
 export async function requireOnlyBlocks(
   connection: Connection,
@@ -44,7 +44,7 @@ export async function requireOnlyBlocks(
   return { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: readAt + 1 }
 }
 
-/** How many places of an event somebody has on this ticket type. Reads all its claims. */
+/** The number of an event's places that are claimed with this ticket type. Reads all of the event's claims. */
 export async function claimedOf(connection: Connection, eventId: string, type: string): Promise<number> {
   let claimed = 0
   for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))

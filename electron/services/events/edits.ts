@@ -7,18 +7,18 @@ import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { type RecordChange, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
-/** An event's ticket types as they were read, and the compares that they are unchanged. */
+/** An event's ticket types as read, with comparisons that check they are unchanged. */
 export interface ReadTypes {
   kvs: KeyValue[]
   unchanged: readonly Compare[]
 }
 
 /**
- * Every hold compares the ticket types that it sells. So an edit that must stop concurrent holds (of the event, or of
- * an area's size) rewrites all ticket types. One range compare checks that none was added or edited, since a
- * transaction has only 128 compares. A range compare misses a removed type, which would then be written back. So a
- * removal also writes the event, and the event is compared too.
- * @throws Refusal `LIMIT_EXCEEDED` where there are more than one transaction can write
+ * Every hold compares the ticket types that it sells, so an edit that must stop concurrent holds (an edit to the event,
+ * or to an area's size) rewrites all ticket types. A transaction allows only 128 comparisons, so a single range
+ * comparison checks that no type was added or edited. That would miss a removed type, which would then be written back,
+ * so a removal also writes the event, and the event is compared too.
+ * @throws Refusal `LIMIT_EXCEEDED` if there are more types than one transaction can write
  */
 export async function readTypes(connection: Connection, eventId: string): Promise<ReadTypes> {
   const eventKey = keyspace.event.key(eventId)
@@ -32,11 +32,11 @@ export async function readTypes(connection: Connection, eventId: string): Promis
   return { kvs, unchanged: [unchanged(eventKey, event?.modRevision ?? 0), sameTypes] }
 }
 
-/** Writes ticket types again as they are, so that every hold that compares them retries. */
+/** Rewrites ticket types unchanged, so that every hold that compares them retries. */
 export const rewritten = ({ kvs }: ReadTypes): Op[] => kvs.map(kv => put(kv.key, kv.value))
 
 /**
- * Whether a value still has to be set. False if it already equals `wanted`, after a retry or somebody else's edit.
+ * Whether a value still has to be set. False if it already equals `wanted`, after a retry or someone else's edit.
  * @throws Refusal `EDITED_MEANWHILE` if the value is no longer the one that the user has `seen`
  */
 export function isToSet<T>(what: string, { now, seen, wanted }: { now: T; seen: T; wanted: T }): boolean {
@@ -50,7 +50,7 @@ export function requireNotCancelled({ name, start, status }: Event): void {
   if (status === 'cancelled') throw new Refusal('NOT_ON_SALE', { name, start, reason: 'cancelled' })
 }
 
-/** Edits a ticket type. @throws Refusal `NOT_FOUND`, and as `editRecord` does */
+/** Edits a ticket type. @throws Refusal `NOT_FOUND`, and any thrown by `editRecord` */
 export function editType(
   options: EditOptions,
   by: Actor,
@@ -69,9 +69,9 @@ export function editType(
 type EventChange = RecordChange<Event> & { retype?: (type: TicketType) => TicketType }
 
 /**
- * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them, and a change
- * may `retype` them.
- * @throws Refusal `NOT_FOUND`, and as `editRecord` does
+ * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them, and a change may
+ * `retype` them.
+ * @throws Refusal `NOT_FOUND`, and any thrown by `editRecord`
  */
 export function editEvent(
   options: EditOptions,

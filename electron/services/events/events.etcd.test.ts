@@ -45,8 +45,8 @@ const openTicketTypes = async (count: number) => {
   }
 }
 
-describe('two managers at once', () => {
-  it('do not undo each other’s price, limit or capacity unseen, and may want the same', async () => {
+describe('two managers editing concurrently', () => {
+  it('do not unknowingly overwrite each other’s price, limit or capacity, and may both set the same value', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     const adult = { eventId, type: hall.ticketType, priceType: 'adult', seenMinor: hall.adultMinor }
@@ -54,7 +54,7 @@ describe('two managers at once', () => {
     expect(
       await refusedWith('EDITED_MEANWHILE', south.events.setPrice(by, { ...adult, priceMinor: 50_00 })),
     ).toEqual({ what: 'Hall seat, Adult' })
-    // A retry after a lost answer succeeds.
+    // A retry after a lost response succeeds.
     await north.events.setPrice(by, { ...adult, priceMinor: 45_00 })
     expect(await south.events.setPrice(by, { ...adult, seenMinor: 45_00, priceMinor: 50_00 })).toMatchObject({
       prices: [{ priceMinor: 50_00 }, {}],
@@ -72,7 +72,7 @@ describe('two managers at once', () => {
     await south.events.setCapacity(by, { ...size, seenCapacity: 150, capacity: 300 })
   })
 
-  it('are told who came second, however close together they were', async () => {
+  it('are told who lost the race, however close it was', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     for (let seenMinor = hall.adultMinor, n = 1; n <= 10; n++) {
@@ -98,7 +98,7 @@ async function resize(till: TestTerminal, capacity: number) {
 }
 
 describe('the size of a standing area', () => {
-  it('shrinks to what is claimed and no further, and grows again', async () => {
+  it('shrinks no further than the claimed places, and grows again', async () => {
     await using north = await start()
     await sellStanding(north, 40)
     await north.caughtUp()
@@ -124,7 +124,7 @@ describe('the size of a standing area', () => {
     await refusedWith('SOLD_OUT', sellStanding(north, 1))
   })
 
-  it('is never sold past, however sales and edits race', async () => {
+  it('is never oversold, however sales and edits race', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     let wanted = 200
@@ -154,7 +154,7 @@ describe('the size of a standing area', () => {
     expect(await auditKeyspace(venue.keys)).toMatchObject({ violations: [] })
   })
 
-  it('refuses a sale, a hold and a block that were on their way when it shrank', async () => {
+  it('refuses a sale, a hold and a block that were in flight when it shrank', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     const shrinkFirst = (capacity: number) => {
@@ -165,7 +165,7 @@ describe('the size of a standing area', () => {
         return send(...message)
       })
     }
-    // Whichever two places the till draws from the old size, at least one is past the new end.
+    // Whichever two places the till picks from the old size, at least one is beyond the new size.
     shrinkFirst(1)
     await refusedWith('SOLD_OUT', sellStanding(south, 2))
     await resize(north, 100)
@@ -206,8 +206,8 @@ describe('the size of a standing area', () => {
   })
 })
 
-describe('what is on sale', () => {
-  it('is not held past the end of its sale, the close of its event, or its limit', async () => {
+describe('a ticket on sale', () => {
+  it('cannot be held after its sale ends or its event closes, or beyond its limit', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     const hold = () => south.selling.hold(south.seller, { ...newSale(), wanted: seats(0, 1) })
@@ -224,7 +224,7 @@ describe('what is on sale', () => {
       )
       await north.events.edit(by, { eventId, seen, wanted: { ...seen, salesFrom, salesUntil } })
     }
-    // No need to wait for the other till's replica: the transaction compares what that till has seen.
+    // No need to wait for the other till's replica, because the transaction compares the revisions that till has seen.
     await setWindow(null, past)
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
     await setWindow(null, null)
@@ -257,7 +257,7 @@ function never(): never {
 }
 
 describe('an event with many ticket types', () => {
-  it('is edited and cancelled as a whole with as many as it may have', async () => {
+  it('is edited and cancelled atomically with the maximum number of types', async () => {
     await using north = await start('T01')
     await openTicketTypes(498)
     await north.events.setEventState(by, { eventId, state: 'closed' })
@@ -270,7 +270,7 @@ describe('an event with many ticket types', () => {
     expect(new Set(kvs.map(kv => kv.modRevision)).size).toBe(1)
   })
 
-  it('is not edited past a ticket type that is made or edited meanwhile', async () => {
+  it('is edited without losing a concurrently created or edited ticket type', async () => {
     await using north = await start('T01')
     await openTicketTypes(200)
     const types = await readTypes(venue.keys, eventId)
@@ -280,7 +280,7 @@ describe('an event with many ticket types', () => {
     expect(await isAsRead()).toBe(false)
   })
 
-  it('is not edited past one that is removed meanwhile, which would bring it back', async () => {
+  it('is edited without restoring a concurrently removed ticket type', async () => {
     await using north = await start('T01')
     const types = await readTypes(venue.keys, eventId)
     await north.events.removeTicketType(by, { eventId, type: hall.ticketType })
@@ -288,7 +288,7 @@ describe('an event with many ticket types', () => {
     expect((await venue.keys.txn({ compare: types.unchanged, success: [] })).succeeded).toBe(false)
   })
 
-  it('says so where there are more than an edit can write', async () => {
+  it('reports when there are more types than an edit can write', async () => {
     await using north = await start('T01')
     await openTicketTypes(499)
     await refusedWith('LIMIT_EXCEEDED', north.events.cancel(by, { eventId }))

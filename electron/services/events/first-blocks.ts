@@ -16,8 +16,8 @@ import { heldBack } from './seated-area'
 type BlocksByArea = Map<string, Map<number, Claim>>
 
 /**
- * The blocks that a new event begins with: those of the event `blocksOf` on places that both have, and the other seats
- * that its plan holds back.
+ * A new event's initial blocks: those of the event `blocksOf` on places that both events have, plus any other seats that
+ * its plan holds back.
  * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`
  */
 export async function firstBlocks(
@@ -31,7 +31,7 @@ export async function firstBlocks(
     const own = copied?.get(areaId) ?? new Map<number, Claim>()
     const write = (slot: number, block: Claim) =>
       put(claimKey({ eventId, areaId, slot }), keyspace.claim.encode(block))
-    // Standing places are all alike, and the original may have higher numbers than the copy.
+    // Standing places are interchangeable, and the original may have higher numbers than the copy.
     if (!section) return [...own.values()].slice(0, capacity).map((block, slot) => write(slot, block))
     const slots = new Set(section.rows.flatMap(row => row.seats.map(seat => seat.slot)))
     return [
@@ -44,7 +44,10 @@ export async function firstBlocks(
   return blocks
 }
 
-/** The original's own blocks, without its plan's, as `copy` gets them: a release time keeps its distance to the start. */
+/**
+ * The original's own blocks, excluding those from its plan, adjusted for `copy`. A release time keeps its offset from the
+ * start.
+ */
 async function copiedBlocks(
   { connection, replica }: Uses<'connection' | 'replica'>,
   by: Actor,
@@ -72,7 +75,7 @@ async function copiedBlocks(
   return blocks
 }
 
-/** What an event's plan holds seats back for, by the keys of their claims. */
+/** The hold kind of each seat that an event's plan holds back, by claim key. */
 async function plannedHolds(connection: Connection, { sections }: ReplicaState, eventId: string) {
   const kinds = new Map<string, string>()
   for await (const { kvs } of connection.pages(keyspace.area.prefix(eventId)))

@@ -21,7 +21,7 @@ export function dateCounts(state: ReplicaState): Map<string, number> {
   return counts
 }
 
-/** Makes single events dates of a production. @throws Refusal as `editEvent` does */
+/** Adds standalone events to a production as dates. @throws Refusal any thrown by `editEvent` */
 export async function joinProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: JoinProductionInput) {
   const counts = dateCounts(await caughtUp(options))
   for (const eventId of eventIds)
@@ -36,11 +36,11 @@ export async function joinProduction(options: MakingOptions, by: Actor, { produc
     })
 }
 
-/** Makes dates of a production single events. @throws Refusal as `editEvent` does */
+/** Turns dates of a production into standalone events. @throws Refusal any thrown by `editEvent` */
 export async function leaveProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: JoinProductionInput) {
   const taken = [...dateCounts(await caughtUp(options)).keys()]
   for (const eventId of eventIds) {
-    // A production that grew from this event keeps the event's id, so the event needs another.
+    // A production created from this event keeps the event's id, so the event needs a new production id.
     const own = taken.includes(eventId) ? freeId(`${eventId.slice(0, 80)}-single`, taken) : undefined
     await editEvent(options, by, eventId, value =>
       productionOf(value) === productionId ? givenTo(value, own) : { value },

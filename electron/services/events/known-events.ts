@@ -1,7 +1,7 @@
 import { type Event, isListed, type TicketType } from '#shared/events/event'
 import type { ReplicaState } from '../../data/replica'
 
-/** An event with its ticket types, as the replica has them. */
+/** An event with its ticket types, from the replica. */
 export interface KnownEvent {
   event: Event
   types: TicketType[]

@@ -4,7 +4,7 @@ import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { eventRow, type Replica, venueOf } from '../../data/replica'
 
-/** One page of drafts (the next first) or of past events (the latest first). A page ends with a whole production. */
+/** One page of drafts (soonest first) or past events (latest first). A production is never split across pages. */
 export async function listEvents(
   replica: Pick<Replica, 'state' | 'open'>,
   {

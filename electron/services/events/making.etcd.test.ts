@@ -70,8 +70,8 @@ const actions = async () => {
   return kvs.map(kv => keyspace.audit.read(kv).action)
 }
 
-describe('making an event', () => {
-  it('makes all of it in one step that another till sells from, once however often it is asked for', async () => {
+describe('creating an event', () => {
+  it('creates it atomically and only once despite retries, and another till can sell it', async () => {
     await using manager = await start()
     await using counter = await start('T02')
     const step = newEvent()
@@ -90,7 +90,7 @@ describe('making an event', () => {
     )
   })
 
-  it('seats it in a section of the venue, with as many places as that has', async () => {
+  it('uses a section of the venue, with that section’s capacity', async () => {
     await using till = await start()
     const sells = { by: 'zones' as const, zones: ['A'] }
     await till.events.create(
@@ -108,7 +108,7 @@ describe('making an event', () => {
     })
   })
 
-  it('refuses a start that has passed, and tickets for what is not there', async () => {
+  it('refuses a start in the past, and tickets for places that do not exist', async () => {
     await using till = await start()
     const { details } = newEvent()
     const past = { ...details, start: new Date(Date.now() - 1_000).toISOString() }
@@ -125,7 +125,7 @@ describe('making an event', () => {
     expect(await venue.keys.get(keyspace.event.key('club-night'))).toBeUndefined()
   })
 
-  it('keeps a draft from the counter until it is opened', async () => {
+  it('hides a draft from the counter until it is opened', async () => {
     await using till = await start()
     await till.events.create(by, newEvent({ status: 'draft' }))
     await till.caughtUp()
@@ -144,7 +144,7 @@ describe('making an event', () => {
     expect(await sell(till)).toMatchObject({ order: { totalMinor: 20_00 } })
   })
 
-  it('says what an event of this venue can be made of', async () => {
+  it('lists the venue’s options for a new event', async () => {
     await using till = await start()
     expect(eventChoices(till.replica.state, Date.now())).toMatchObject({
       venueId: 'house',
@@ -163,7 +163,7 @@ describe('editing an event', () => {
     return keyspace.event.read(kv)
   }
 
-  it('lets two people change different fields, and refuses the second one the same field', async () => {
+  it('lets two people change different fields, and refuses the second change to the same field', async () => {
     await using north = await start()
     await using south = await start('T02')
     const seen = detailsOf(await recitalNow())
@@ -183,7 +183,7 @@ describe('editing an event', () => {
     await expect(south.events.edit(by, step)).rejects.toMatchObject({ code: 'IN_THE_PAST' })
   })
 
-  it('changes the currency only while nobody has a place, and no hold goes past that', async () => {
+  it('changes the currency only while no place is claimed, even with a concurrent hold', async () => {
     await using till = await start()
     const seen = detailsOf(await recitalNow())
     const dollars = { eventId: recital, seen, wanted: { ...seen, currency: 'USD' } }
@@ -195,7 +195,7 @@ describe('editing an event', () => {
     expect(await recitalNow()).toMatchObject({ currency: 'EUR' })
   })
 
-  it('adds an area, a ticket type and a price that are sold at once, and puts them in order', async () => {
+  it('adds an area, a ticket type and a price that go on sale immediately, and reorders them', async () => {
     await using till = await start()
     const { events } = till
     const area = { kind: 'general-admission' as const, areaId: 'pit', name: 'Pit', capacity: 2 }
@@ -229,7 +229,7 @@ describe('editing an event', () => {
     expect(inOrder.map(({ type }) => type)).toEqual(['standing', floor.ticketType, hall.ticketType])
   })
 
-  it('removes what nobody has a place of, and nothing else', async () => {
+  it('removes only parts that have no claimed places', async () => {
     await using till = await start()
     const { events } = till
     await till.selling.hold(till.seller, { ...newSale(), wanted: standing(2) })
@@ -256,7 +256,7 @@ describe('editing an event', () => {
     await expect(events.removePrice(by, last)).rejects.toMatchObject({ code: 'NOT_FOUND' })
   })
 
-  it('takes it for done where what is to be removed is gone, as after a lost answer', async () => {
+  it('treats removing a missing part as success, as after a lost response', async () => {
     await using till = await start()
     const { events } = till
     for (let times = 0; times < 2; times++) {
@@ -268,7 +268,7 @@ describe('editing an event', () => {
     expect(await venue.keys.get(keyspace.event.key(recital))).toBeUndefined()
   })
 
-  it('takes no price away that somebody changed since it was seen, and renames no area that was renamed', async () => {
+  it('refuses to remove a price or rename an area that has changed since it was seen', async () => {
     await using till = await start()
     const { events } = till
     const child = { eventId: recital, type: hall.ticketType, priceType: 'child' }
@@ -288,7 +288,7 @@ describe('editing an event', () => {
     await expect(other).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
   })
 
-  it('lets nobody hold a place of an event while that is removed', async () => {
+  it('refuses holds on an event while it is being removed', async () => {
     await using north = await start()
     await using south = await start('T02')
     const rounds = 8

@@ -25,9 +25,9 @@ export type NewEvent = Input<'events', 'create'>
 export type MakingOptions = Uses<'connection' | 'replica' | 'clock' | 'auditLog'>
 
 /**
- * Makes an event with its areas, ticket types and blocks, all or nothing. Asked for again it is the same step.
- * @throws Refusal `IN_THE_PAST`, `NOT_FOUND` (no venue, a section or an area that is not there), `LIMIT_EXCEEDED`,
- *   `EDITED_MEANWHILE` (also when the plan's version is no longer published)
+ * Atomically creates an event with its areas, ticket types and blocks. Retries are idempotent.
+ * @throws Refusal `IN_THE_PAST`, `NOT_FOUND` (missing venue, section or area), `LIMIT_EXCEEDED`,
+ * `EDITED_MEANWHILE` (also if the plan's version is no longer published)
  */
 export async function createEvent(
   options: MakingOptions,
@@ -56,7 +56,7 @@ export async function createEvent(
   })
 }
 
-/** What a new event's transaction writes beside the event itself. @throws Refusal as `createEvent` */
+/** The writes for a new event, apart from the event itself. @throws Refusal any thrown by `createEvent` */
 export async function partsOfNew(
   options: MakingOptions,
   by: Actor,
@@ -79,7 +79,7 @@ export async function partsOfNew(
   }
 }
 
-/** Writes an event's first ticket types, and lists their price types for the venue. */
+/** Writes an event's first ticket types, and adds their price types to the venue's list. */
 export async function partsOfPrices(
   options: Parameters<typeof listedPrices>[0],
   eventId: string,
@@ -101,7 +101,7 @@ export async function partsOfPrices(
   }
 }
 
-/** Removes all that an event has beside its own key. */
+/** Removes all of an event's data except its own key. */
 export const partsRemoved = (eventId: string) =>
   [keyspace.area, keyspace.ticketType, keyspace.claim, keyspace.lent].map(kind =>
     removePrefix(kind.prefix(eventId)),
@@ -124,7 +124,7 @@ export function editDetails(
     const timeZone = venueOf(replica.state)?.timeZone
     const hasMoved = next.start !== now.start
     if (hasMoved) requireFuture(next.start, clock)
-    // Two people may edit at once. Each time was typed for the start that its author saw.
+    // Two people may edit concurrently. Each time was entered relative to the start that its author saw.
     for (const field of ['doors', 'end', 'salesUntil'] as const) {
       const meantFor =
         next[field] === wanted[field] && (hasMoved || wanted[field] !== now[field]) ? wanted.start : now.start
@@ -139,15 +139,15 @@ export function editDetails(
   })
 }
 
-/** Notes a new start in the event itself, so that its guests hear of it even if this till dies now. */
+/** Records a new start in the event itself, so that its customers are notified even if this till dies now. */
 export function withRescheduling({ start: from, status, rescheduled }: Event, next: Event): Event {
   if (status === 'draft' || Date.parse(next.start) === Date.parse(from)) return next
   return { ...next, rescheduled: { from, times: (rescheduled?.times ?? 0) + 1 } }
 }
 
 /**
- * Removes an event that has no claims but blocks. A concurrent hold fails, because its ticket type is gone. Does nothing if the event
- * is already removed.
+ * Removes an event that has no claims other than blocks. A concurrent hold fails, because its ticket type is gone. Does
+ * nothing if the event has already been removed.
  * @throws Refusal `STILL_CLAIMED`, `EVENT_STAYS`, `EDITED_MEANWHILE`
  */
 export async function removeEvent(options: MakingOptions, by: Actor, eventId: string): Promise<void> {
@@ -166,7 +166,7 @@ export async function removeEvent(options: MakingOptions, by: Actor, eventId: st
   })
 }
 
-/** Waits for the replica, since the page shows the result next. A late replica does not make the step fail. */
+/** Waits for the replica, since the page shows the result next. A lagging replica does not make the step fail. */
 export async function shown(replica: Replica, revision: number): Promise<void> {
   try {
     await replica.reached(revision)

@@ -3,7 +3,7 @@ import type { TicketType } from '#shared/events/event'
 
 const dayMs = 86_400_000
 
-/** Moves instants as far on the venue's clock as a start moves: `time` to the minute, `day` by whole days. */
+/** Shifts instants by the same amount of local time as the start: `time` to the minute, `day` by whole days. */
 export function movingWith(from: string, to: string, timeZone = 'UTC') {
   const localOf = (at: string) => localAt(Date.parse(at), timeZone)
   const [before, after] = [onClock(localOf(from)), onClock(localOf(to))]
@@ -13,7 +13,10 @@ export function movingWith(from: string, to: string, timeZone = 'UTC') {
   return { time: later(after - before), day: later(midnight(after) - midnight(before)) }
 }
 
-/** A ticket type whose own sale closes with the new start. An early bird's price that ends sooner than the last day does not come back. */
+/**
+ * Moves a ticket type's end of sale along with the new start. A sale that ends before the last day, such as an early-bird
+ * offer, is not reopened.
+ */
 export function closingWith(type: TicketType, from: string, to: string, timeZone?: string): TicketType {
   const { salesUntil } = type
   const isOnTheNight = salesUntil && Date.parse(salesUntil) > Date.parse(from) - dayMs

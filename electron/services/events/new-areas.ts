@@ -13,7 +13,7 @@ import { seatedArea } from './seated-area'
 export interface MadeArea {
   area: Area
   section?: Section
-  /** For a section that belongs to no plan, and so can change. */
+  /** Set for a section that belongs to no plan, and so can change. */
   unchangedSection?: Compare
 }
 
@@ -34,7 +34,7 @@ export async function newAreas(
   }
 }
 
-/** A published section never changes, so it needs no compare and may come from the replica. */
+/** A published section is immutable, so it needs no comparison and can be read from the replica. */
 async function planAreas(
   { connection, replica }: Uses<'connection' | 'replica'>,
   { eventId, venueId }: Event,
@@ -58,7 +58,7 @@ async function planAreas(
   return { areas: [...seated, ...unseated], compare: [present(hall.key), unchanged(kv.key, kv.modRevision)] }
 }
 
-/** @throws Refusal `NOT_FOUND` for a section that the venue does not have, or that comes only with its plan */
+/** @throws Refusal `NOT_FOUND` if the venue has no such section, or it can only be used as part of its plan */
 export async function areaOf(
   connection: Connection,
   { eventId, venueId }: Event,
@@ -72,7 +72,7 @@ export async function areaOf(
   return { area: seatedArea(eventId, section), section, unchangedSection: unchanged(kv.key, kv.modRevision) }
 }
 
-/** @throws Refusal `NOT_FOUND` when a ticket type sells places that none of these areas has */
+/** @throws Refusal `NOT_FOUND` if a ticket type sells places that are in none of these areas */
 export function requireSells(types: readonly TicketType[], areas: readonly MadeArea[]): void {
   const painted = new Set(
     areas.flatMap(({ section }) => section?.rows.flatMap(row => row.seats.map(seat => seat.zone)) ?? []),

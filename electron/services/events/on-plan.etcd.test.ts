@@ -51,7 +51,7 @@ describe('an event on a hall’s plan', () => {
     await hold(2)
   })
 
-  it('counts a place as left only once a ticket sells it', async () => {
+  it('counts a place as available only once a ticket type sells it', async () => {
     await using till = await venue.start()
     const plan = await publishPlan(till.halls, theatre())
     const pit = { ...frontTicket(), type: 'pit', sells: { by: 'area' as const, areaId: 'pit' } }
@@ -66,7 +66,7 @@ describe('an event on a hall’s plan', () => {
     expect(await left()).toEqual([18, 98])
   })
 
-  it('is offered the published version with its zones’ names, and not its sections one by one', async () => {
+  it('is offered the published version with its zone names, rather than individual sections', async () => {
     await using till = await venue.start()
     await publishPlan(till.halls, theatre())
     await publishPlan(till.halls, theatre('s2-2-5'))
@@ -77,7 +77,7 @@ describe('an event on a hall’s plan', () => {
     expect(sections.map(one => one.sectionId)).toEqual(['hall'])
   })
 
-  it('is refused a version that is no longer published, and nothing is written', async () => {
+  it('cannot use a version that is no longer published, and nothing is written', async () => {
     await using till = await venue.start()
     const plan = await publishPlan(till.halls, theatre())
     await publishPlan(till.halls, theatre('s2-2-5'))
@@ -86,7 +86,7 @@ describe('an event on a hall’s plan', () => {
     expect(await venue.all('area:play:')).toEqual([])
   })
 
-  it('takes the most sections and held-back seats that a plan may have, and no copy with one block more', async () => {
+  it('supports a plan’s maximum sections and held-back seats, and refuses a copy with one more block', async () => {
     await using till = await venue.start()
     let held = 0
     const change = () => (held++ < blockedAtOnce ? { heldFor: 'quota' as const } : {})
@@ -110,7 +110,7 @@ describe('an event on a hall’s plan', () => {
     expect(await blocksOf('play')).toEqual({})
   })
 
-  it('gives a copy no hold that the plan has given up', async () => {
+  it('does not copy a hold that the plan has dropped', async () => {
     await using till = await venue.start()
     await till.events.create(by, newPerformance('play', { plan: await publishPlan(till.halls, theatre()) }))
     const plan = await publishPlan(till.halls, gridPlan({ sections: 2, rows: 2, seats: 5 }))
@@ -118,7 +118,7 @@ describe('an event on a hall’s plan', () => {
     expect(await blocksOf('copy')).toEqual({})
   })
 
-  it('gives a copy its blocks on the seats that are still there, released as long before the start', async () => {
+  it('copies blocks for seats that still exist, with the same release offset from the start', async () => {
     await using till = await venue.start()
     const first = await publishPlan(till.halls, theatre())
     await till.events.create(by, newPerformance('play', { plan: first }, inDays(2)))

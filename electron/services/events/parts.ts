@@ -30,7 +30,7 @@ function areaEdits(options: MakingOptions): Service<'events', `${'add' | 'rename
         const { kv, event } = await openEvent(options, eventId)
         const { area: value, unchangedSection } = await areaOf(connection, event, wanted)
         if (before) {
-          // The same step again, after its answer was lost.
+          // A retry of the same step after a lost response.
           if (keyspace.area.encode(before) === keyspace.area.encode(value)) return { value }
           throw new Refusal('EDITED_MEANWHILE', { what: value.name })
         }
@@ -162,7 +162,7 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
       await requireNone()
       if (state === 'on-sale') await setState('closed')
       const closed = found(await connection.get(key), 'ticket type', type)
-      // Somebody opened it again.
+      // Someone has reopened it.
       if (keyspace.ticketType.read(closed).state !== 'closed')
         throw new Refusal('EDITED_MEANWHILE', { what: name })
       try {
@@ -205,7 +205,7 @@ async function areasOf({ connection }: MakingOptions, { eventId }: Event): Promi
   )
 }
 
-/** @throws Refusal `NOT_ON_SALE` for a cancelled event: nothing is added to it any more */
+/** @throws Refusal `NOT_ON_SALE` for a cancelled event, to which nothing can be added */
 async function openEvent(
   { connection }: MakingOptions,
   eventId: string,

@@ -12,8 +12,8 @@ import { closingWith, movingWith } from './moving-times'
 import { detailsChange } from './words'
 
 /**
- * Gives an event a new start, and notes who has thereby approved refunds. Its doors, its end, the ends of its sales and
- * the days of its passes move along.
+ * Gives an event a new start, and records who thereby approved refunds. Its door time, end time, sales deadlines and pass
+ * days move with it.
  * @throws Refusal `IN_THE_PAST`, `EDITED_MEANWHILE`, `NOT_ON_SALE` once cancelled
  */
 export function postponeEvent(
@@ -39,7 +39,7 @@ export function postponeEvent(
       doors: doors && time(doors),
       salesUntil: salesUntil && time(salesUntil),
     }
-    // A date that is brought forward to before its sale opens takes the opening along.
+    // If the event moves to before its sale opens, move the sale opening too.
     if (next.salesFrom && isNeverSold(withDetails(event, next))) next.salesFrom = time(next.salesFrom)
     const edited = detailsChange(event, next)
     const types = await readTypes(connection, eventId)

@@ -10,7 +10,7 @@ import { editType, isToSet } from './edits'
 import { listedPrices } from './lists/listed-prices'
 import type { MakingOptions } from './making'
 
-/** Edits the prices of a ticket type. Tickets that are held, reserved or sold keep theirs. */
+/** Edits the prices of a ticket type. Tickets that are already held, reserved or sold keep their price. */
 export function createPriceEdits(
   options: MakingOptions,
 ): Service<'events', `${'add' | 'set' | 'remove'}Price`> {
@@ -43,7 +43,7 @@ export function createPriceEdits(
   }
 }
 
-/** Adds, sets or removes a price, whatever it was. */
+/** Adds, sets or removes a price, regardless of its current value. */
 export const changePrice = (options: MakingOptions, by: Actor, eventId: string, change: PriceChange) =>
   editType(options, by, { eventId, type: change.type }, value => {
     const [before, wanted] = [priceOf(value, change.priceType), change.price]

@@ -20,7 +20,7 @@ const productionId = 'hamlet'
 
 const inHall = (till: TestTerminal) => publishPlan(till.halls, gridPlan({ rows: 1, seats: 5 }))
 
-/** Adds a performance on each of these days, one after the other, as the form does. */
+/** Adds a performance on each of these days in turn, as the form does. */
 async function addDates(till: TestTerminal, plan: PlanVersionId, days: number[], currency = 'EUR') {
   const eventIds: string[] = []
   for (const day of days) {
@@ -43,7 +43,7 @@ const pricesOf = async (eventId: string) =>
   )
 
 describe('a production', () => {
-  it('counts the places of a date that have no price', async () => {
+  it('counts a date’s unpriced places', async () => {
     await using till = await venue.start()
     const plan = gridPlan({ rows: 1, seats: 5, change: ({ x }) => ({ zone: x > 3 ? 'b' : 'a' }) })
     await addDates(till, await publishPlan(till.halls, plan), [1])
@@ -52,7 +52,7 @@ describe('a production', () => {
       .toMatchObject([{ unpriced: 2 }])
   })
 
-  it('gets each date once, after a crash half way and from two tills at the same time', async () => {
+  it('adds each date once, after a crash halfway and from two tills concurrently', async () => {
     const crashing = await venue.start()
     const plan = await inHall(crashing)
     await addDates(crashing, plan, [1, 2])
@@ -65,7 +65,7 @@ describe('a production', () => {
     expect(actions.filter(action => action === 'event-created')).toHaveLength(5)
   })
 
-  it('knows the date of an event that has joined it, and gets a date again that was moved away', async () => {
+  it('recognises the date of an event that joined it, and can re-add a date whose performance was moved', async () => {
     await using till = await venue.start()
     const plan = await inHall(till)
     await till.events.create(by, newPerformance('first-night', { plan }, inDays(1)))
@@ -78,7 +78,7 @@ describe('a production', () => {
     expect((await performances()).map(({ start }) => start)).toEqual([1, 2, 3].map(inDays))
   })
 
-  it('goes on sale on one day with one change, but for a date that is sooner', async () => {
+  it('goes on sale on a single day with one change, except for an earlier date', async () => {
     await using till = await venue.start()
     await addDates(till, await inHall(till), [1, 3, 10])
     await till.events.timeProduction(by, { productionId, times: { doorsMinutesBefore: 30 } })
@@ -94,7 +94,7 @@ describe('a production', () => {
     ])
   })
 
-  it('has its past dates and both its currencies, and nothing of a second production of its name', async () => {
+  it('includes its past dates and both its currencies, but nothing from another production with the same name', async () => {
     await using till = await venue.start()
     const plan = await inHall(till)
     await addDates(till, plan, [1, 4, 370])
@@ -120,7 +120,7 @@ describe('a production', () => {
     ])
   })
 
-  it.each(['first', 'second'])('gives up its %s date, and takes it back', async eventId => {
+  it.each(['first', 'second'])('detaches its %s date and adds it back', async eventId => {
     await using till = await venue.start()
     const plan = await inHall(till)
     const eventIds = ['first', 'second', 'third']
@@ -138,7 +138,7 @@ describe('a production', () => {
     expect(await read()).toMatchObject({ dates: { length: 3 }, namesakes: [] })
   })
 
-  it('moves the times that the editor of a start did not see', async () => {
+  it('moves times that the person editing the start had not seen', async () => {
     await using till = await venue.start()
     const start = '2099-06-11T18:00:00.000Z'
     const { details: seen, ...step } = newPerformance('night', { plan: await inHall(till) }, start)
@@ -153,7 +153,7 @@ describe('a production', () => {
     expect(types.map(keyspace.ticketType.read)).toMatchObject([{ salesUntil: moved }])
   })
 
-  it('gives a new text to the performances that have not begun, and leaves their other texts', async () => {
+  it('applies a new text to performances that have not begun, and leaves their other texts unchanged', async () => {
     await using till = await venue.start()
     const [, , eventId = ''] = await addDates(till, await inHall(till), [0.01, 2, 3])
     const seen = newPerformance('', {}, inDays(3)).details
@@ -172,7 +172,7 @@ describe('a production', () => {
     expect(types).toMatchObject([{ name: 'Front', note: 'Rows A to C' }])
   })
 
-  it('gives a new price to the chosen performances, and what is sold or reserved keeps its price', async () => {
+  it('applies a new price to the chosen performances, while sold and reserved tickets keep theirs', async () => {
     await using till = await venue.start()
     const { selling, seller } = till
     const plan = await inHall(till)
@@ -216,7 +216,7 @@ describe('a production', () => {
     )
   })
 
-  it('gives a new ticket type to the chosen performances that have its zone', async () => {
+  it('adds a new ticket type to the chosen performances that have its zone', async () => {
     await using till = await venue.start()
     const [onOld = ''] = await addDates(till, await inHall(till), [1])
     const withBack = gridPlan({

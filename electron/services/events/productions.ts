@@ -86,8 +86,8 @@ const performancesOf = (state: ReplicaState, productionId: string, nowMs: number
   openEvents(state, nowMs).filter(({ event }) => productionOf(event) === productionId)
 
 /**
- * The performance's id comes from its production and its start. So two tills that add one date, or a try and its
- * repetition, write the same key, and only one of them succeeds.
+ * The performance's id is derived from its production and start. So two tills adding the same date, or a request and its
+ * retry, write the same key, and only one succeeds.
  */
 async function addPerformance(
   options: MakingOptions,
@@ -102,7 +102,7 @@ async function addPerformance(
     const performances = performancesOf(state, step.productionId, clock.now())
     const existing = performances.find(({ event }) => Date.parse(event.start) === startMs)
     if (existing) return existing.event
-    // A performance that was cancelled, or moved to another date, still has the id.
+    // A performance that was cancelled or moved to another date still occupies the id.
     const taken = [...state.inventories].flatMap(([eventId, { event }]) => (event ? eventId : []))
     const eventId = freeId(`${step.productionId.slice(0, 80)}-${stamp}`, taken)
     try {

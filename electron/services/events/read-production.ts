@@ -6,7 +6,7 @@ import { found } from '../../terminal/edit-record'
 import { dateCounts } from './joining'
 import { isOpen, type KnownEvent, knownEvents } from './known-events'
 
-/** A production with all its dates, past and cancelled ones too. @throws Refusal `NOT_FOUND` */
+/** A production with all its dates, including past and cancelled ones. @throws Refusal `NOT_FOUND` */
 export function readProduction(state: ReplicaState, productionId: string, nowMs: number): Production {
   const all = knownEvents(state).sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
   const own = all.filter(({ event }) => productionOf(event) === productionId)

@@ -19,7 +19,7 @@ export const eventRoutes = ({
 }: Uses<'connection' | 'replica' | 'clock'> & { events: EventService; settings: SettingsService }): Routes<'events'> => ({
   events: {
     ...events,
-    // An older till would leave the reason out of the guests' emails.
+    // An older till would omit the reason from the customers' emails.
     cancel: (by, step) => (step.reason ? onceSwitchedOn(settings, events.cancel) : events.cancel)(by, step),
     feed: ({ resume }, signal) => replica.events.follow(resume, signal),
     programme: ({ resume }, signal) => replica.events.follow(resume, signal),

@@ -5,7 +5,7 @@ import { put } from '../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 
-/** The area with which an event sells a section. */
+/** The area through which an event sells a section. */
 export function seatedArea(eventId: string, section: Section): Area & { kind: 'seated' } {
   const { venueId, sectionId, name, version: sectionVersion } = section
   const seats = section.rows.flatMap(row => row.seats)
@@ -15,7 +15,7 @@ export function seatedArea(eventId: string, section: Section): Area & { kind: 's
   return { kind: 'seated', ...area, ...(places !== capacity && { places }) }
 }
 
-/** Blocks the seats of a section that every performance holds back, except those that `skip` names. */
+/** Blocks the section's seats that are held back for every performance, except those in `skip`. */
 export function heldBack(
   by: Actor,
   eventId: string,

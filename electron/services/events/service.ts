@@ -25,10 +25,10 @@ type ReadFromReplica =
   | 'lists'
   | 'production'
 
-/** Creates and edits events while selling goes on. No hold can miss an edit. */
+/** Creates and edits events while sales continue. No hold can miss an edit. */
 export interface EventService extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
-  /** An edit that gave an event a new start waits for `listener`. So does its repetition. */
+  /** An edit that changes an event's start waits for `listener`, as does any retry of that edit. */
   onNewStart(listener: NewStartListener): void
   /** `guard` may refuse an event's removal. */
   beforeRemoval(guard: RemovalGuard): void
@@ -88,9 +88,9 @@ export function createEvents(options: EventsOptions): EventService {
     setCapacity: (by, step) => setCapacity({ connection, replica, auditLog }, by, step),
 
     /**
-     * Stops an event for good. The same step closes its ticket types, which every hold compares. Existing holds are
-     * freed next, so no basket with its tickets can be paid. This terminal or another then refunds the orders one by
-     * one. A second call makes this terminal responsible for the refunds.
+     * Cancels an event permanently. The same step closes its ticket types, which every hold compares. Existing holds are
+     * released next, so no basket with its tickets can be paid for. This terminal or another then refunds the orders one
+     * by one. A second call makes this terminal responsible for the refunds.
      */
     async cancel(by, { eventId, reason }) {
       const cancelled = await editEvent(options, by, eventId, value => {
@@ -107,8 +107,8 @@ export function createEvents(options: EventsOptions): EventService {
       })
       await cancellations.freeBaskets(eventId)
       const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
-      // The refunds take time, so they run in the background. If the replica fails, the background job's next look begins
-      // them.
+      // The refunds take time, so they run in the background. If the replica fails, the background job starts them on its
+      // next run.
       replica.reached(kv.modRevision).then(cancellations.look, () => {})
       return cancelled
     },

@@ -52,7 +52,7 @@ const holdBoth = async (others = 1) => {
   return sale
 }
 
-/** Both terminals carry the cancellation out, and both go on with what the other began. */
+/** Both terminals process the cancellation, and each continues the other's work. */
 const cancelled = async () => {
   await north.events.cancel(by, { eventId })
   await south.caughtUp()
@@ -78,8 +78,8 @@ const balance = async () => {
   return kv && keyspace.gift.read(kv).balanceMinor
 }
 
-describe('an order for two events, of which one is cancelled', () => {
-  it('keeps the tickets of the other, and says what is due back until somebody has given it back', async () => {
+describe('an order for two events, one of which is cancelled', () => {
+  it('keeps the other event’s tickets, and shows the refund as due until it is paid', async () => {
     const sale = await holdBoth()
     const totalMinor = 2 * hall.adultMinor + hallTicket.priceMinor
     await north.selling.commit(north.seller, {
@@ -96,7 +96,7 @@ describe('an order for two events, of which one is cancelled', () => {
     const order = await stored(sale.orderId)
     expect(order).toMatchObject({ status: 'sold', totalMinor: totalMinor / 2 })
     expect(await keysOf('claim:')).toEqual([`claim:${evening}:stalls:000000`])
-    // The two tickets' price after the discount. The gift card is credited at once; the rest is still due.
+    // The price of the two tickets after the discount. The gift card is credited immediately; the rest is still due.
     expect(order.refunds).toMatchObject([
       { method: 'gift', amountMinor: 15_00, receipt: expect.any(String), lines: [{}, {}] },
       { method: 'card', amountMinor: 25_00, status: 'due', lines: [] },
@@ -118,7 +118,7 @@ describe('an order for two events, of which one is cancelled', () => {
       code: 'ORDER_IS',
     })
 
-    // The other ticket can still be given back, for what it cost and no more.
+    // The other ticket can still be refunded, for no more than it cost.
     const places = [{ eventId: evening, areaId: hallTicket.areaId, slot: 0 }]
     const refund = (amountMinor: number) =>
       south.selling.refund(chief, {
@@ -133,7 +133,7 @@ describe('an order for two events, of which one is cancelled', () => {
     expect(await keysOf('claim:')).toEqual([])
   })
 
-  it('is a reservation for the other alone, at its price, and collected so', async () => {
+  it('becomes a reservation for the other event alone, and is collected at that price', async () => {
     const sale = await holdBoth(2)
     const until = new Date(Date.now() + 60_000).toISOString()
     await north.selling.reserve(north.seller, { ...sale, buyer, vouchers: ['HALF'], until })
@@ -159,7 +159,7 @@ describe('an order for two events, of which one is cancelled', () => {
     expect(await collect(hallTicket.priceMinor)).toMatchObject({ status: 'sold' })
   })
 
-  it('is let go with its invoice, which nobody has to pay any more', async () => {
+  it('is released along with its invoice, which no longer has to be paid', async () => {
     const sale = await holdBoth(0)
     const to = { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' }
     const dueAt = new Date(Date.now() + 86_400_000).toISOString()
@@ -171,7 +171,7 @@ describe('an order for two events, of which one is cancelled', () => {
     })
   })
 
-  it('is let go where it was reserved for nothing else', async () => {
+  it('is released if nothing else was reserved', async () => {
     const sale = await holdBoth(0)
     const until = new Date(Date.now() + 60_000).toISOString()
     await north.selling.reserve(north.seller, { ...sale, until })
@@ -179,7 +179,7 @@ describe('an order for two events, of which one is cancelled', () => {
     expect(await stored(sale.orderId)).toMatchObject({ status: 'released' })
   })
 
-  it('waits while its money moves outside the drawer, and is then like any other', async () => {
+  it('waits while a payment outside the drawer is pending, and is then handled normally', async () => {
     const sale = await holdBoth()
     const amountMinor = 2 * hall.adultMinor + hallTicket.priceMinor
     await north.selling.beginPayment(north.seller, { ...sale, payments: [{ method: 'card', amountMinor }] })

@@ -4,7 +4,7 @@ import type { Actor } from '../../terminal/audit-log'
 import type { RecordChange, EditOptions } from '../../terminal/edit-record'
 import { editEvent, editType } from './edits'
 
-/** The change that gives an event these details, with a record of each field that differs. */
+/** The change that applies these details to an event, with a record of each field that differs. */
 export function detailsChange(event: Event, next: EventDetails): RecordChange<Event> {
   const now = detailsOf(event)
   const changed = eventFields.filter(field => next[field] !== now[field])
@@ -16,10 +16,10 @@ export function detailsChange(event: Event, next: EventDetails): RecordChange<Ev
   }
 }
 
-/** Texts to set. Those that are undefined stay as they are. */
+/** Texts to set. Undefined fields are left unchanged. */
 type EventTextFields<Field extends string> = { [Name in Field]?: string | undefined }
 
-/** Sets texts of an event, whatever they were. */
+/** Sets an event's texts, regardless of their current values. */
 export const setEventWords = (
   options: EditOptions,
   by: Actor,
@@ -31,7 +31,7 @@ export const setEventWords = (
     return detailsChange(event, { ...detailsOf(event), ...Object.fromEntries(given) })
   })
 
-/** Sets the name or the note of a ticket type, whatever they were. */
+/** Sets a ticket type's name or note, regardless of its current value. */
 export const setTypeWords = (
   options: EditOptions,
   by: Actor,

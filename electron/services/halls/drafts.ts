@@ -94,7 +94,7 @@ export function createDrafts(
   }
 }
 
-/** Removes the pieces that no version names: those of the draft before, and those of saves that were cut short. */
+/** Removes the pieces that no version refers to: those of the previous draft, and those of interrupted saves. */
 async function unused(connection: Connection, hallId: string, kept: readonly PlanVersion[]): Promise<Op[]> {
   const prefix = keyspace.planText.prefix(hallId)
   const { kvs } = await connection.range(prefix, prefixEnd(prefix), { keysOnly: true })

@@ -10,19 +10,19 @@ import { editTries, found } from '../../terminal/edit-record'
 import type { HallsOptions } from './hall-edits'
 import { editorOf } from './listing'
 
-/** A layout as its editor has just read it from the cluster. */
+/** A layout as just read from the cluster for its editor. */
 export interface EditedLayout {
   hall: Hall
   /** The versions of all layouts of the hall. */
   all: PlanVersion[]
   versions: PlanVersion[]
   draft: PlanVersion | undefined
-  /** Holds while the same window edits the hall and no version has changed. */
+  /** Comparisons that pass while the same window is editing the hall and no version has changed. */
   unchanged: Compare[]
 }
 
 /**
- * Runs `step` for the window that edits the hall. If `step` returns undefined because its transaction failed, the
+ * Runs `step` for the window that is editing the hall. If `step` returns undefined because its transaction failed, the
  * layout is read again.
  * @throws Refusal `HALL_TAKEN`, `NOT_FOUND`, `EDITED_MEANWHILE`
  */
@@ -46,7 +46,7 @@ export async function asEditor<Result>(
     const compares: Compare[] = [
       unchanged(kv.key, kv.modRevision),
       { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: revision + 1 },
-      // A compare over a range does not see that a draft was discarded.
+      // A range comparison cannot detect that a draft was discarded.
       ...kvs
         .filter(one => draft && one.key === planKey(draft))
         .map(one => unchanged(one.key, one.modRevision)),
@@ -79,7 +79,7 @@ export async function readPlan(connection: Connection, text: PlanTextRef): Promi
   try {
     json = unpackPlan(pieces)
   } catch {
-    // The schema refuses it below.
+    // The schema validation below rejects it.
   }
   const { data, error } = hallPlan.safeParse(json)
   if (data) return data

@@ -14,7 +14,7 @@ export type HallsOptions = Uses<'connection' | 'replica' | 'auditLog' | 'clock' 
 
 type HallEdits = Service<'halls', 'create' | 'edit' | 'remove' | 'nameLayout' | 'open' | 'close'>
 
-/** Changes a hall's own record: its name, its layouts, and who edits it. */
+/** Changes a hall's own record: its name, its layouts, and who is editing it. */
 export function createHallEdits(options: HallsOptions): HallEdits {
   const { replica, clock, terminalId } = options
   const onWritten = replica.reached.bind(replica)
@@ -55,7 +55,7 @@ export function createHallEdits(options: HallsOptions): HallEdits {
         return {
           value: undefined,
           compare: [{ key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision }],
-          // The sections stay, so that their slots are never given to other seats.
+          // The sections are kept, so that their slots are never reused for other seats.
           also: [removePrefix(keyspace.plan.prefix(hallId)), removePrefix(keyspace.planText.prefix(hallId))],
           action: 'hall-removed',
           detail: { name },

@@ -40,7 +40,7 @@ const slotsOf = (till: TestTerminal, version: PlanVersionId) =>
 const statesOf = ({ halls }: TestTerminal) =>
   halls.list.state().halls[0]?.layouts.map(({ versions }) => versions.map(({ state }) => state))
 
-it('keeps a seat’s slot through versions and layouts, and never gives it to another seat', async () => {
+it('keeps a seat’s slot across versions and layouts, and never reuses it for another seat', async () => {
   const till = await venue.start()
   const row = (...numbers: number[]) =>
     gridPlan({ rows: 1, seats: 5, change: ({ label }) => (numbers.includes(Number(label)) ? {} : null) })
@@ -52,7 +52,7 @@ it('keeps a seat’s slot through versions and layouts, and never gives it to an
   expect(statesOf(till)).toEqual([['published', 'retired'], ['published']])
 })
 
-it('gives two seats two slots when two tills publish them at the same moment', async () => {
+it('gives two seats different slots when two tills publish them concurrently', async () => {
   const tills = [await venue.start('T01'), await venue.start('T02')]
   const published = await Promise.all(
     tills.map((till, n) =>
@@ -65,7 +65,7 @@ it('gives two seats two slots when two tills publish them at the same moment', a
   expect(slots.sort()).toEqual([0, 1])
 })
 
-it('stores a plan that is larger than a request of etcd, and only its changed section a second time', async () => {
+it('stores a plan larger than etcd’s request limit, and stores only the changed section the second time', async () => {
   const till = await venue.start()
   const large = gridPlan({ sections: 4, rows: 50, seats: 90 })
   const first = await publishPlan(till.halls, large)
@@ -92,7 +92,7 @@ it('row 37: a hall of 50,000 numbered seats in sections goes on sale, and sells 
   })
 })
 
-it('takes over the sections from before halls had plans, with their slots', async () => {
+it('adopts sections that predate hall plans, keeping their slots', async () => {
   const till = await venue.start()
   expect(till.halls.list.state().looseSeats).toBeGreaterThan(0)
   const [loose] = [...till.replica.state.sections.values()]
@@ -103,7 +103,7 @@ it('takes over the sections from before halls had plans, with their slots', asyn
   expect(till.halls.list.state()).toMatchObject({ looseSeats: 0, halls: [{ layouts: [{ behind: 1 }] }] })
 })
 
-it('keeps one draft and its pieces, whatever was saved or cut short before', async () => {
+it('keeps only one draft and its pieces, regardless of earlier or interrupted saves', async () => {
   const { halls } = await venue.start()
   const to = { ...id, editorId: 'one' }
   const client = {
@@ -125,7 +125,7 @@ it('keeps one draft and its pieces, whatever was saved or cut short before', asy
   expect([await venue.all('plan'), await halls.readNewest(id)]).toEqual([[], { pieces: [] }])
 })
 
-it('lets one of two people edit, refuses an unfit plan, and raises no level unless the plan needs it', async () => {
+it('lets only one of two people edit, refuses an invalid plan, and raises the format version only if the plan needs it', async () => {
   await using app = await startApp(venue.cluster, { namespace: venue.namespace })
   const [ines, marta] = [app.page(), app.page()]
   await asUpdatedVenue(venue.keys, ines, () => ines.session.setUp({ ...admin, operationId: newId() }))
@@ -164,6 +164,6 @@ it('lets one of two people edit, refuses an unfit plan, and raises no level unle
   await asUpdatedVenue(venue.keys, ines, () =>
     expect(publish(ines, 'ines', instead)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' }),
   )
-  // Without an older till, the venue rises by itself.
+  // With no older till, the format version is raised automatically.
   expect(await publish(ines, 'ines', instead)).toEqual({ version: 2 })
 })

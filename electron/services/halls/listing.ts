@@ -5,7 +5,7 @@ import { seatCountOf } from '#shared/halls/plan'
 import type { Section } from '#shared/halls/venue'
 import { loadedEvents, type ReplicaState, venueOf } from '../../data/replica'
 
-/** All halls by name, as this terminal knows them. */
+/** All halls known to this terminal, sorted by name. */
 export function hallList(state: ReplicaState, nowMs: number): HallList {
   const coming = loadedEvents(state).filter(event => event.status !== 'cancelled' && isListed(event, nowMs))
   const halls = [...state.halls.values()].map(({ value }) => hallRow(state, value, coming))
@@ -34,7 +34,7 @@ function versionsOf(state: ReplicaState, hallId: string, layoutId: string, comin
   const stored = [...state.plans.values()].map(({ value }) => value).filter(isOfLayout)
   const own = coming.filter(({ plan }) => isOfLayout(plan))
   const published = stored.find(one => one.state === 'published')
-  // An event from before halls had plans belongs to the layout that has taken over its sections.
+  // An event that predates hall plans belongs to the layout that adopted its sections.
   const older = coming.filter(
     ({ plan, eventId }) =>
       !plan && published?.sections.some(one => state.inventories.get(eventId)?.areas.has(one.areaId)),
@@ -51,14 +51,14 @@ function versionsOf(state: ReplicaState, hallId: string, layoutId: string, comin
   }
 }
 
-/** Who edits a hall, with their name. A window on a till that does not run edits nothing. */
+/** The user who is editing a hall, with their name. Ignores a window on a till that is not running. */
 export function editorOf(state: ReplicaState, hall: Hall | undefined): HallRow['editor'] {
   const editor = hall?.editor
   if (!editor || !state.presences.has(editor.terminalId)) return undefined
   return { ...editor, name: state.staff.get(editor.username)?.name ?? editor.username }
 }
 
-/** The venue's sections from before halls had plans, unless a hall's plan has taken them over. */
+/** The venue's sections that predate hall plans and have not been adopted by one. */
 export function looseSections(state: ReplicaState): Section[] {
   const taken = new Set(
     [...state.plans.values()].flatMap(({ value }) => value.sections.map(one => one.areaId)),

@@ -15,12 +15,12 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { asEditor, readPlan } from './edited-layout'
 import type { HallsOptions } from './hall-edits'
 
-/** What one transaction carries: etcd takes 1.5 MiB and 128 operations. */
+/** The size of one transaction. etcd's limits are 1.5 MiB and 128 operations. */
 const batch = { bytes: 1_400_000, sections: 100 }
 
 /**
- * Publishing first writes the sections that are new, in as many transactions as they need. No performance names them
- * yet, so nothing changes if it stops there. One last transaction then turns the draft into the published version.
+ * Publishing first writes the new sections, in as many transactions as needed. No performance refers to them yet, so an
+ * interruption at that point is harmless. A final transaction then turns the draft into the published version.
  */
 export function createPublishing(options: HallsOptions): Service<'halls', 'publish' | 'retire'> {
   const { connection, replica, auditLog } = options
@@ -67,9 +67,9 @@ export function createPublishing(options: HallsOptions): Service<'halls', 'publi
 const retired = (version: PlanVersion): PlanVersion => ({ ...version, state: 'retired' })
 
 /**
- * Each transaction compares that nobody else has written a section since the slots were given out, so no two seats ever
- * get one slot.
- * @returns undefined if somebody has
+ * Each transaction checks that no one else has written a section since the slots were allocated, so two seats never share
+ * a slot.
+ * @returns undefined if that check fails
  */
 async function storeSections(
   { connection, replica }: HallsOptions,
@@ -99,7 +99,7 @@ async function storeSections(
   })
 }
 
-/** A section's id comes from its content, so versions and layouts share the sections in which they agree. */
+/** A section's id is derived from its content, so versions and layouts share identical sections. */
 function sectionsOf(state: ReplicaState, plan: HallPlan): Section[] {
   const { venueId } = found(venueOf(state), 'venue', 'house')
   const stored = [...state.sections.values()].map(({ value }) => value)

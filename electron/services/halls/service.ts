@@ -16,7 +16,7 @@ export interface HallService extends Service<'halls', Exclude<ProcedureName<'hal
 export function createHalls(options: HallsOptions): HallService {
   const { replica } = options
   const list = toldState(hallList(replica.state, options.clock.now()))
-  // The listener ends with the replica.
+  // The listener lives as long as the replica.
   replica.onChange(({ anew, halls, edited, presences }) => {
     if (!anew && !halls && edited.size + presences.size === 0) return
     const now = hallList(replica.state, options.clock.now())

@@ -5,12 +5,15 @@ import { type HeldPlace, heldPlaces } from './held-places'
 
 export interface AgencyAt {
   agency: string
-  /** What is left of its quota. */
+  /** The remainder of the agency's quota. */
   held: HeldPlace[]
   isFinal: boolean
 }
 
-/** The agencies that have a quota of a performance, or have had one. Of an unloaded event, only those whose quota was handed out, and without its places. */
+/**
+ * The agencies that have, or had, a quota for a performance. For an unloaded event, lists only those whose quota was
+ * handed out, and omits the places.
+ */
 export function agenciesAt(state: ReplicaState, eventId: string): AgencyAt[] {
   const event = state.inventories.get(eventId)?.event?.value ?? {}
   const lists = [...keptOf(state, keyspace.agencyList).values()].filter(list => list.eventId === eventId)

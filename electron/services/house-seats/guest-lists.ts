@@ -23,7 +23,7 @@ type GuestListDependencies = TerminalParts & { selling: SellingService; orders: 
 type GuestSeat = Pick<Place, 'areaId' | 'slot'>
 type Manager = Pick<Approved, 'username' | 'name'>
 
-/** A guest list is no record of its own: it is the orders that say whose guests they are. */
+/** A guest list has no record of its own. It consists of the orders that name a host. */
 export function createGuestLists(options: GuestListDependencies): Service<'holds', 'guests' | 'addGuests', Manager> {
   const { orders, auditLog, replica, clock } = options
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
@@ -54,7 +54,7 @@ export function createGuestLists(options: GuestListDependencies): Service<'holds
     { username, name }: Manager,
     { eventId, from, reason, guests }: Input<'holds', 'addGuests'>,
   ) {
-    // No order of an earlier try may arrive after the list was read.
+    // Ensure that no order from an earlier attempt can commit after the list is read.
     await auditLog.fenceOff()
     const listed = listedByName(await guestsAt(eventId))
     const wished = [...new Map(guests.map(guest => [guestKey(guest), guest]))].map(([key, guest]) => {
@@ -87,7 +87,7 @@ export function createGuestLists(options: GuestListDependencies): Service<'holds
   }
 }
 
-/** All places of a standing area are neighbours. */
+/** All places in a standing area are treated as adjacent. */
 function areNeighbours({ inventories }: ReplicaState, eventId: string, one: GuestSeat, other: GuestSeat): boolean {
   const rows = inventories.get(eventId)?.areas.get(one.areaId)?.section?.rows
   const at = (seats: readonly { slot: number }[], { slot }: GuestSeat) =>
@@ -97,7 +97,7 @@ function areNeighbours({ inventories }: ReplicaState, eventId: string, one: Gues
   return one.areaId === other.areaId && (rows?.some(isBeside) ?? true)
 }
 
-/** The places of a hold, as stretches of neighbours in a row. All of a standing area are neighbours. */
+/** The places of a hold, grouped into runs of adjacent seats in a row. A standing area is a single run. */
 function stretchesOf(state: ReplicaState, eventId: string, hold: BlockWhy): Place[][] {
   const held = heldPlaces(state, eventId).filter(({ why }) => isSameWhy(why, hold))
   return [...found(state.inventories.get(eventId), 'event', eventId).areas].flatMap(
@@ -116,7 +116,10 @@ function stretchesOf(state: ReplicaState, eventId: string, hold: BlockWhy): Plac
   )
 }
 
-/** Does what a manager would at the counter: takes the places from their hold, makes them free, and ends the sale. */
+/**
+ * Does what a manager would do at the counter: takes the places from their hold, makes them free of charge, and completes
+ * the sale.
+ */
 async function invite(
   options: GuestListDependencies,
   by: Approved,
@@ -132,13 +135,13 @@ async function invite(
     await selling.reprice(by, { operationId: newId(), basketId: ids.basketId, places, priceMinor: 0, reason })
     await selling.giveToGuest(by, { ...ids, name, host })
   } catch (error) {
-    // If this fails too, the basket runs out by itself.
+    // If this fails too, the basket simply expires.
     await selling.release(ids.basketId).catch(() => undefined)
     throw error
   }
 }
 
-/** The usual ticket for a place, so that the books show what was given away. */
+/** The standard ticket for a place, so that the accounts show the value given away. */
 function ticketFor({ replica: { state }, clock }: GuestListDependencies, place: Place) {
   const event = found(state.inventories.get(place.eventId)?.event, 'event', place.eventId).value
   const types = typesSelling(state, place)

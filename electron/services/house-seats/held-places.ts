@@ -9,7 +9,7 @@ import { type EventInventory, holdRulesOf, placeAt, type ReplicaState, shownStat
 
 export type HeldPlace = { eventId: string; areaId: string; slot: number; why: BlockWhy }
 
-/** The places that the venue holds, by area and number. Those kept for a lost sale or a move are not its own. */
+/** The house seats, by area and number. Excludes places kept for a lost sale or a move. */
 export function heldPlaces({ inventories }: ReplicaState, eventId: string): HeldPlace[] {
   return [...(inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
     [...claims.blocks]
@@ -19,7 +19,10 @@ export function heldPlaces({ inventories }: ReplicaState, eventId: string): Held
   )
 }
 
-/** Those of `places` that their kind's rule would let go now. A block with its own end is left to that. */
+/**
+ * The `places` that are now due for release under their hold kind's rule. A block with its own expiry time follows that
+ * instead.
+ */
 export function dueAmong(
   state: ReplicaState,
   event: Event,
@@ -42,13 +45,13 @@ export function dueAmong(
   })
 }
 
-/** Whether a sold place that came back at `atMs` would stay on hold. */
+/** Whether a sold place would stay on hold if it were returned at `atMs`. */
 export function wouldStayHeld(state: ReplicaState, place: Place, atMs: number): boolean {
   const why = state.lent.get(claimKey(place))?.value
   return why !== undefined && goingAmong(state, place.eventId, [{ ...place, why }], atMs).length === 0
 }
 
-/** Whether a till is about to put places of this performance on sale, because their hold is over. */
+/** Whether a till is about to put places at this performance on sale because their hold has expired. */
 export function isHoldGoing(state: ReplicaState, eventId: string, nowMs: number): boolean {
   const returning = [...state.returning.values()].filter(place => place.eventId === eventId)
   return (
@@ -57,7 +60,7 @@ export function isHoldGoing(state: ReplicaState, eventId: string, nowMs: number)
   )
 }
 
-/** Those of `places` that go without a manager. */
+/** The `places` that are released automatically, without a manager. */
 function goingAmong(state: ReplicaState, eventId: string, places: readonly HeldPlace[], atMs: number) {
   const event = state.inventories.get(eventId)?.event?.value
   if (!event) return places
@@ -69,7 +72,7 @@ function goingAmong(state: ReplicaState, eventId: string, places: readonly HeldP
   ]
 }
 
-/** Whether a sold place that came back at `atMs` would be held, and due for a manager to release. */
+/** Whether a sold place, if returned at `atMs`, would be on hold and due for release by a manager. */
 export function wouldBeDue(state: ReplicaState, place: Place, atMs: number): boolean {
   const why = state.lent.get(claimKey(place))?.value
   const event = state.inventories.get(place.eventId)?.event?.value
@@ -77,14 +80,14 @@ export function wouldBeDue(state: ReplicaState, place: Place, atMs: number): boo
   return dueAmong(state, event, [{ ...place, why }], atMs).length > 0
 }
 
-/** Names what must be sold out for a rule. A standing area is its own price. */
+/** The parts that must be sold out for a rule to apply. A standing area is treated as its own price zone. */
 function partsOf(rule: HoldRule['whenSoldOut'], areaId: string, zone: string | undefined): string[] {
   const section = `area ${areaId}`
   const price = zone === undefined ? section : `zone ${zone}`
   return { never: [], section: [section], price: [price], either: [section, price] }[rule]
 }
 
-/** The sections and prices that have sold something, and have no ordinary place that is free or only in a basket. */
+/** The sections and price zones that have made a sale, and have no ordinary place that is available or merely in a basket. */
 function soldOutParts({ areas }: EventInventory): Set<string> {
   const [selling, open] = [new Set<string>(), new Set<string>()]
   for (const [areaId, kept] of areas) {

@@ -99,7 +99,7 @@ describe('a held seat', () => {
       }),
   }
 
-  it.each(Object.entries(waysBack))('is back on hold, and never on sale, when %s', async (_, giveBack) => {
+  it.each(Object.entries(waysBack))('goes back on hold, and never on sale, when %s', async (_, giveBack) => {
     await block(band, 0)
     await giveBack(await take(0))
     await refusedWith('SEAT_TAKEN', held(south, 0))
@@ -111,7 +111,7 @@ describe('a held seat', () => {
     await held(south, 0)
   })
 
-  it('is held for a till that starts while it is on its way back', async () => {
+  it('appears as held to a till that starts while it is being returned', async () => {
     await block(band, 0)
     const { basketId } = await take(0)
     await north.selling.retype({ basketId, places: [place(0)], ticketType: 'hall', priceType: 'child' })
@@ -121,7 +121,7 @@ describe('a held seat', () => {
     await take(0, 'manager', east)
   })
 
-  it('does not go to a hold that was sent before it was held at all', async () => {
+  it('cannot be taken by a basket hold that was sent before the seat was held', async () => {
     const send = south.connection.txn.bind(south.connection)
     const late = vi.spyOn(south.connection, 'txn').mockImplementation(async (txn, options) => {
       if (txn.compare.some(({ key }) => keyspace.claim.parts(key))) {
@@ -134,7 +134,7 @@ describe('a held seat', () => {
     await refusedWith('SEAT_TAKEN', held(south, 0))
   })
 
-  it.each(['release', 'sale'])('goes to the %s alone, if that overtakes the other', async first => {
+  it.each(['release', 'sale'])('goes only to the %s if that wins the race', async first => {
     await block(band, 0)
     await Promise.all([north.caughtUp(), south.caughtUp()])
     const release = () => south.selling.blocks.unblock(south.seller, step(0))
@@ -153,7 +153,7 @@ describe('a held seat', () => {
     expect((await venue.claimOf(0))?.state).toBe(first === 'sale' ? 'sale' : undefined)
   })
 
-  it('is sold by those whom its kind allows', async () => {
+  it('can be sold by the users that its hold kind allows', async () => {
     for (const [slot, kind] of (['house', 'press', 'technical'] as const).entries())
       await block({ kind, reason: '' }, slot)
     await take(0, 'cashier')
@@ -165,7 +165,7 @@ describe('a held seat', () => {
     await refusedWith('EDITED_MEANWHILE', setRule('house', { letter: 'Z' }))
   })
 
-  it('is made from a basket once, and then forgets the hold that it came from', async () => {
+  it('is created from a basket once, and then no longer refers to the hold it came from', async () => {
     await block({ kind: 'house', reason: '' }, 0)
     const request = { ...band, operationId: newId(), basketId: (await take(0)).basketId }
     await north.selling.blocks.blockBasket(north.seller, request)
@@ -176,15 +176,15 @@ describe('a held seat', () => {
   })
 })
 
-describe('a kind’s rule', () => {
-  it('offers the release at its time; where a manager chose that, one till releases, once', async () => {
+describe('a hold kind’s rule', () => {
+  it('offers the release when it is due or, if a manager chose automatic release, one till releases once', async () => {
     await block(band, 0, 149, 'floor')
     passedMs = weekMs - 90 * 60_000
     expect(await holdsAt()).toMatchObject([{ due: [] }])
     passedMs = weekMs - 59 * 60_000
     await look()
     expect(await holdsAt()).toMatchObject([{ due: [{ first: 0, last: 149 }] }])
-    // A hold that is made after the time stays.
+    // A hold created after the release time is kept.
     await block(band, 3)
     await setRule('artist', { goesByItself: true })
     await look()
@@ -195,7 +195,7 @@ describe('a kind’s rule', () => {
     ])
   })
 
-  it('does not take a section for sold out while a place is only in a basket', async () => {
+  it('does not treat a section as sold out while a place is merely in a basket', async () => {
     await setRule('artist', { whenSoldOut: 'section', goesByItself: true })
     await block(band, 0, 197, 'floor')
     const sales = [newSale(), newSale()]
@@ -209,7 +209,7 @@ describe('a kind’s rule', () => {
     expect(await holdsAt()).toEqual([])
   })
 
-  it('lets a wheelchair place go when the other seats at its price are sold', async () => {
+  it('releases a wheelchair place when the other seats at its price are sold', async () => {
     const change = ({ label }: PlanSeat): Partial<PlanSeat> =>
       label === '3' ? { kind: 'wheelchair', heldFor: 'access' } : label === '4' ? { zone: 'b' } : {}
     const plan = await publishPlan(north.halls, gridPlan({ rows: 1, seats: 4, change }))
@@ -223,7 +223,7 @@ describe('a kind’s rule', () => {
   })
 })
 
-it('holds and releases in the rest of a run, and says where a seat was sold', async () => {
+it('holds and releases across the rest of a run, and reports where a seat was sold', async () => {
   const plan = await publishPlan(north.halls, gridPlan({ rows: 1, seats: 4 }))
   for (const [n, id] of ['first', 'second', 'third', 'namesake'].entries()) {
     const performance = newPerformance(id, { plan }, inDays(n + 2))
@@ -277,7 +277,7 @@ describe('a guest list', () => {
     })
   const listed = async () => (await south.holds.guests({ eventId })).guests
 
-  it('of forty names takes held places as free tickets, and adds nobody twice', async () => {
+  it('of forty names takes held places as free tickets, and adds no one twice', async () => {
     await block(band, 0, 89, 'floor')
     const heard = new Set<boolean | undefined>()
     north.selling.onDone(({ isUnattended }) => heard.add(isUnattended))
@@ -296,7 +296,7 @@ describe('a guest list', () => {
     expect([...heard]).toEqual([true])
   })
 
-  it('gives a listed guest the further places beside her own, once', async () => {
+  it('gives a listed guest extra places next to their own, once', async () => {
     await block(band, 0, 2)
     await block(band, 7)
     await add(2)
@@ -306,7 +306,7 @@ describe('a guest list', () => {
     expect(await add(4)).toMatchObject({ apart: ['Guest 10'] })
   })
 
-  it('says whose places would go on sale, because their hold ends', async () => {
+  it('shows whose places would go on sale because their hold expires', async () => {
     const from = { ...band, releaseAt: new Date(Date.now() + 50_000).toISOString() }
     await block(from, 0)
     await block(band, 1)
@@ -317,7 +317,7 @@ describe('a guest list', () => {
     expect((await listed()).map(({ isHoldOver }) => isHoldOver)).toEqual([false, true])
   })
 
-  it('says whose hold is due, whose places can then be released as soon as they are back', async () => {
+  it('shows whose hold is due, so that their places can be released as soon as they are returned', async () => {
     await block(band, 0)
     await add(1)
     expect(await listed()).toMatchObject([{ isHoldDue: false }])
@@ -333,7 +333,7 @@ describe('a guest list', () => {
     expect(await holdsAt()).toEqual([])
   })
 
-  it('and its hold stay, but no longer name an erased customer', async () => {
+  it('and its hold are kept, but no longer name an erased customer', async () => {
     const from = { ...band, holder: 'Xylander, Quilla' }
     await block(from, 0, 149, 'floor')
     await block(band, 0)
@@ -349,7 +349,7 @@ describe('a guest list', () => {
     expect((await holdsAt()).map(({ why }) => why.holder).sort()).toEqual(['The band', undefined])
   })
 
-  it('seats parties in one row, adds nobody if places lack, and gives a struck name’s seats back', async () => {
+  it('seats parties in one row, adds no one if there are too few places, and returns a removed guest’s seats', async () => {
     await block(band, 7, 13)
     expect(await refusedWith('TOO_FEW_HELD', add(4, 4))).toEqual({ needed: 8, held: 7 })
     expect(await add(2, 4)).toMatchObject({ added: 2, apart: [] })

@@ -17,7 +17,7 @@ export const houseSeatsCapability = capability({
     holdReleases: releaseByRules(terminal),
   }),
   backgroundJobs: ({ holdReleases }) => [holdReleases],
-  // An older till would neither keep the rules nor erase whose guest somebody was.
+  // An older till would neither enforce the rules nor erase the name of a guest's host.
   routes: ({ holds, settings }): Routes<'holds'> => ({
     holds: {
       ...holds,

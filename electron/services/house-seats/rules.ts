@@ -58,7 +58,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
   }
 }
 
-/** Releases the holds that are due, of the kinds that go by themselves. Every till tries, and one succeeds. */
+/** Releases due holds whose kind is set to release automatically. Every till tries, and one succeeds. */
 export function releaseByRules(options: TerminalParts & { selling: SellingService }): BackgroundJob {
   const { replica, clock, selling } = options
   async function work() {
@@ -72,7 +72,7 @@ export function releaseByRules(options: TerminalParts & { selling: SellingServic
       const going = heldPlaces(state, eventId).filter(({ why }) => ruleOf(rules, why)?.goesByItself)
       const due = dueAmong(state, event, going, nowMs)
       if (due.length > 0) await selling.blocks.releaseByRule(eventId, due, state.revision)
-      // The counter's calls get their turn between two halls.
+      // Yield between events, so that the counter's requests are not delayed.
       else await setImmediate()
     }
   }

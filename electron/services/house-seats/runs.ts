@@ -16,7 +16,7 @@ import { heldPlaces } from './held-places'
 type UnblockInput = Input<'blocks', 'unblock'>
 type SlotPredicate = (area: AreaState, slot: number) => boolean
 
-/** The other coming performances of an event's production in the same hall. */
+/** The other upcoming performances of an event's production in the same hall. */
 export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: Event): Event[] {
   const runOf = (one: Event) => `${productionOf(one)}\n${one.plan?.hallId ?? one.location}`
   return [...replica.state.inventories.values()]
@@ -29,7 +29,10 @@ export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: 
     .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
 }
 
-/** The step's places in another performance that pass a test: the same seats, or as many standing places, by the order of the tests. */
+/**
+ * The step's equivalent places at another performance that pass one of `tests`: the same seats, or the same number of
+ * standing places. Earlier tests take priority.
+ */
 function samePlaces(state: ReplicaState, { eventId, ranges }: UnblockInput, otherId: string, tests: readonly SlotPredicate[]) {
   const [inventory, other] = [state.inventories.get(eventId), state.inventories.get(otherId)]
   if (!inventory || !other) return []
@@ -73,7 +76,7 @@ function missingSeats(
     .flatMap(seat => (inventory && placeAt(state, inventory, seat)?.placeLabel) ?? [])
 }
 
-/** Repeats a step in the rest of a run, one transaction a date. Sent again, it does what is left. */
+/** Repeats a step across the rest of a run, with one transaction per date. A retry completes any remaining dates. */
 export function createRuns(
   options: Uses<'connection' | 'replica' | 'clock'> & { selling: SellingService },
 ): Service<'holds', 'blockInRun' | 'changeInRun' | 'unblockInRun'> {
@@ -119,7 +122,7 @@ export function createRuns(
       }),
     changeInRun: (by, { like, isWhole, ...step }) =>
       atEachDate(step, async (ids, releaseAt) => {
-        // Places with the new terms count too: an earlier copy of this step may have changed them.
+        // Include places that already have the new terms, because an earlier attempt may have changed them.
         const terms = [...like, step]
         const named = samePlaces(replica.state, step, ids.eventId, [
           (area, slot) => terms.some(why => isLike(why)(area, slot)),

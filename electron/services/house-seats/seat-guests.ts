@@ -1,6 +1,6 @@
 /**
- * Shares stretches of neighbouring places out among parties. The largest party goes first, into the shortest stretch that
- * takes it. One that fits nowhere gets what is left at the end, so that it splits no other party.
+ * Distributes runs of adjacent places among parties. The largest party goes first, into the shortest run that fits it. A
+ * party that fits nowhere gets the leftovers at the end, so that it does not split another party.
  * @returns the places of each party, in the order of `sizes`
  */
 export function seatParties<Place>(
@@ -21,7 +21,7 @@ export function seatParties<Place>(
   }))
 }
 
-/** As `seatParties`, but a guest who has places already first gets the end of a stretch that lies beside them. */
+/** Like `seatParties`, but a guest who already has places first gets the end of an adjacent run. */
 export function seatGuests<Place extends Own, Own>(
   stretches: readonly (readonly Place[])[],
   guests: readonly { count: number; beside: readonly Own[] }[],

@@ -1,4 +1,4 @@
-/** An import that cannot go on. Its message is one sentence for the person who began it. */
+/** An import that cannot continue. Its message is a single sentence for the user who started it. */
 export class ImportFailure extends Error {
   override readonly name = 'ImportFailure'
 }

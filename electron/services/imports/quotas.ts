@@ -23,20 +23,20 @@ import { readImported } from './lists/tickets/orders'
 
 const keysAtOnce = 100
 
-/** What an agency has yet to refund of an order for this performance. */
+/** The refunds that an agency still owes on an order for this performance. */
 const dueAt = (order: Order, event: Event | undefined): Refund[] =>
   dueFromAgency(order).filter(
     refund => event && lossesAt(order, event).some(({ refunds }) => refunds.includes(refund)),
   )
 
-/** Whether an exchange has brought tickets of an order to this performance, or taken them to another. */
+/** Whether an exchange has moved any of an order's tickets to or from this performance. */
 const hasChangedDate = ({ exchanges = [] }: Order, eventId: string): boolean =>
   exchanges.some(({ from, to }) => {
     const [left, came] = [from, to].map(places => places.filter(place => place.eventId === eventId).length)
     return left !== came
   })
 
-/** The keys of the claims that go back to an agency's quota when their tickets are cancelled. */
+/** The keys of the claims that return to an agency's quota when their tickets are cancelled. */
 function lentBy(state: ReplicaState, eventId: string, agency: string): string[] {
   const event = state.inventories.get(eventId)?.event?.value ?? {}
   return [...state.lent].flatMap(([key, { value }]) =>
@@ -44,7 +44,7 @@ function lentBy(state: ReplicaState, eventId: string, agency: string): string[] 
   )
 }
 
-/** The places that agencies sell. A quota is a hold in the agency's name, and its lists come in as imports. */
+/** The places that agencies sell. A quota is a hold in the agency's name, and the agency's lists arrive as imports. */
 export function createQuotas(
   parts: TerminalParts & { selling: SellingService },
 ): Service<
@@ -59,7 +59,7 @@ export function createQuotas(
     event.status !== 'cancelled' &&
     Date.parse(event.end ?? event.start) > parts.clock.now()
 
-  /** Without `isFinal` it only notes that the agency has had a quota. */
+  /** Without `isFinal`, this only records that the agency has had a quota. */
   async function note(by: Actor, eventId: string, agency: string, isFinal?: boolean): Promise<void> {
     if (!(await raiseFor(parts, by, formatVersions.changes))) throw new Refusal('HOUSE_NOT_RAISED', {})
     const kind = keyspace.agencyList
@@ -85,7 +85,7 @@ export function createQuotas(
           if (!sales.get(key)?.push(row)) sales.set(key, [row])
         }
       const due = orders.filter(order => dueFromAgency(order).length > 0)
-      /** An exchange may have brought an agency's guest to a performance of which it has no quota. */
+      /** An exchange may have moved an agency's customer to a performance for which the agency has no quota. */
       function agenciesOf(eventId: string) {
         const listed = agenciesAt(state, eventId)
         const event = state.inventories.get(eventId)?.event?.value
@@ -160,7 +160,7 @@ export function createQuotas(
     async takeQuotaBack(by, { operationId, agency, eventId }) {
       await note(by, eventId, agency)
       const state = await caughtUp(parts)
-      // A ticket that the agency cancels from now on goes on sale, and not back to the quota.
+      // From now on, a ticket that the agency cancels goes on general sale rather than back to the quota.
       const ops = lentBy(state, eventId, agency).map(key =>
         remove(keyspace.lent.prefix() + key.slice(keyspace.claim.prefix().length)),
       )

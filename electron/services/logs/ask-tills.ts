@@ -6,12 +6,12 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 
-/** The question and its answers expire after this time, if the till that asked has died. */
+/** The request and its responses expire after this time if the requesting till crashes. */
 const leaseTtlSeconds = 30
 
 /**
- * Asks the `awaited` tills for lines of their logs. Question and answers are deleted before this returns.
- * @returns the lines of each till that answered; of none, if the cluster does not take the question
+ * Requests log lines from the `awaited` tills. The request and responses are deleted before this returns.
+ * @returns the lines from each till that responded; empty if the request cannot be written to the cluster
  */
 export async function askTills(
   { connection, terminalId, log }: Uses<'connection' | 'terminalId' | 'log'>,
@@ -26,7 +26,7 @@ export async function askTills(
     const leaseId = await connection.leases.grant(leaseTtlSeconds)
     await connection.txn({ compare: [], success: [put(logQuestion.key(questionId), question, { leaseId })] })
     const answers = await gather({ connection, log }, logAnswer, questionId, awaited)
-    // If this fails, the lease ends by itself.
+    // If this fails, the lease expires anyway.
     await connection.leases.revoke(leaseId).catch(() => {})
     return answers
   } catch (error) {

@@ -17,7 +17,7 @@ let second: TestApp
 let keys: Connection
 let admin: TerminalClient
 
-/** Logs as the till's host does. */
+/** Writes log lines the same way as the till's host. */
 async function logAt({ dataDir }: TestApp, write: (log: Log) => void) {
   const service = { name: 'test', version: '1' }
   const { log, close } = await openLog({ dataDir, service, onFailure: () => {} })
@@ -62,7 +62,7 @@ it('row 26: shows the logs of all tills merged by time, filtered by till, level 
   expect((await keys.range('log-', 'log.')).kvs).toEqual([])
 })
 
-it('sends no secret, address or name', async () => {
+it('never sends secrets, addresses or names', async () => {
   await logAt(second, log => {
     const err = new Error('550 <ada@example.org> refused: token=s3cret in "{"name":"Ada Byron"}"')
     log.warn({ ...at(4), err, 'user.name': 'Ada Byron', password: 's3cret' }, 'not sent')
@@ -88,7 +88,7 @@ it('keeps the newest lines of a long log', async () => {
   expect([shown.length, shown[0]]).toEqual([logLinesAtMost, 'T02 line 1000'])
 })
 
-it('names the tills that are off, or too old to answer', async () => {
+it('lists the tills that are switched off or too old to respond', async () => {
   const { terminal, presence } = keyspace
   const now = new Date().toISOString()
   const enrolled = (terminalId: string) =>

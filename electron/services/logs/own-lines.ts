@@ -5,13 +5,13 @@ import { createInterface } from 'node:readline'
 import { type LogFilter, type LogLine, logLevel, logLinesAtMost } from '#shared/logs/log-lines'
 import { sharedLine } from './shared-line'
 
-/** The file that is being written and the one before it: 5 to 10 MiB, which a till reads in time for its answer. */
+/** The current file and the previous one: 5 to 10 MiB, which a till can read in time to respond. */
 const filesAtMost = 2
 
 const byNumber = new Intl.Collator('en', { numeric: true }).compare
 const rankOf = (level: LogLine['level']) => logLevel.options.indexOf(level)
 
-/** The newest lines of this till's log that match, the oldest first. Reads piece by piece, so the counter does not wait. */
+/** The newest matching lines of this till's log, oldest first. Reads in chunks to avoid blocking the counter. */
 export async function ownLines(folder: string, filter: LogFilter): Promise<LogLine[]> {
   const words = filter.text.toLowerCase().split(/\s+/)
   const matches = ({ level, action, message, detail }: LogLine) => {

@@ -8,7 +8,7 @@ import type { Uses } from '../../terminal/uses'
 import { askTills } from './ask-tills'
 import { ownLines } from './own-lines'
 
-/** Shows the logs of all tills, and answers the other tills' questions. Nothing is read or written until somebody asks. */
+/** Shows the logs of all tills and responds to other tills' log requests. Nothing is read or written until logs are requested. */
 export interface Logs extends Service<'logs'> {
   close(): void
 }
@@ -21,7 +21,7 @@ interface LogsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'lo
 export function createLogs(options: LogsOptions): Logs {
   const { connection, replica, terminalId: own, folder, log } = options
 
-  /** A late answer fails, because the question's lease has ended. */
+  /** A late response fails because the request's lease has expired. */
   async function answer({ questionId, askedBy, filter }: LogQuestion, leaseId: string): Promise<void> {
     if (askedBy === own || (filter.terminalId ?? own) !== own) return
     const text = keyspace.logAnswer.encode({
@@ -56,7 +56,7 @@ export function createLogs(options: LogsOptions): Logs {
         answers.has(one) ? 'answered' : isAsked(one) ? whyNoAnswer(one) : 'not-asked'
       return {
         tills: [...replica.state.terminals.values()]
-          // An unattended terminal writes into the log of its host.
+          // An unattended terminal writes to its host's log.
           .filter(({ hostedBy }) => hostedBy === undefined)
           .map(({ terminalId, name }) => ({ terminalId, name, state: stateOf(terminalId) })),
         lines: [...answers]

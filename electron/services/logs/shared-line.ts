@@ -1,6 +1,6 @@
 import { type LogLine, logLine } from '#shared/logs/log-lines'
 
-/** Only these fields leave a till, beside time, level, action and message. A new field stays at home unless it is listed. */
+/** Apart from time, level, action and message, only these fields leave a till. New fields stay local unless listed here. */
 const detailFields = [
   'error.message',
   'event.reason',
@@ -10,11 +10,11 @@ const detailFields = [
   'url.path',
 ]
 
-/** Keeps an answer far below the size of one request to etcd. */
+/** Keeps a response well below etcd's request size limit. */
 const charactersAtMost = 300
 
 const eMailAddress = /[^\s<>@]{1,64}@[^\s<>]+/g
-/** Parsers and servers quote what they were given, from the first quotation mark to the last. */
+/** Parsers and servers quote their input. This matches from the first quotation mark to the last. */
 const quotation = /".*"/s
 
 const withoutPeople = (text: unknown) =>
@@ -24,8 +24,8 @@ const withoutPeople = (text: unknown) =>
     .slice(0, charactersAtMost)
 
 /**
- * What may leave the till of a line of its log file, which has no secrets already.
- * @returns undefined for a torn line, or one below the level `info`
+ * Reduces a log line, already free of secrets, to the fields that may leave the till.
+ * @returns undefined if the line is truncated or below the `info` level
  */
 export function sharedLine(text: string): LogLine | undefined {
   const fields = fieldsOf(text)

@@ -8,11 +8,12 @@ type MailRestoreDependencies = Uses<'connection' | 'clock'>
 const mark = keyspace.config.outbox
 
 /**
- * Makes the messages uncertain that were waiting in a restored backup: it does not know what went out after it was made.
+ * Marks the pending messages of a restored backup as uncertain, because they may have been sent after the backup was
+ * made.
  *
- * However a backup is restored, the cluster has a new id afterwards. So the outbox notes the id of its cluster when its
- * first message waits, and a till that finds another id there knows that the messages come from a backup. It also
- * notes how many are uncertain, for the result of the restore.
+ * Every kind of restore gives the cluster a new id. The outbox records the cluster id when its first message is queued,
+ * so a different id means that the messages come from a backup. The number of uncertain messages is also recorded, for
+ * the restore summary.
  */
 export async function doubtRestored(options: MailRestoreDependencies): Promise<void> {
   const { connection } = options
@@ -29,12 +30,12 @@ export async function doubtRestored(options: MailRestoreDependencies): Promise<v
   })
 }
 
-/** @param revision what was written after it is not from the backup */
+/** @param revision anything written after this revision is not from the backup */
 async function doubtWaiting({ connection, clock }: MailRestoreDependencies, revision: number): Promise<void> {
   const hasServer = (await connection.get(keyspace.config.mail.key())) !== undefined
   for await (const { key } of onShelf(connection, 'waiting')) {
     const found = await readMail(connection, key)
-    // Without a server nothing has gone out, unless a try shows that there was one.
+    // Without a server nothing can have been sent, unless an earlier attempt shows that one was configured.
     if (found && found.modRevision <= revision && (hasServer || found.value.tries > 0))
       await replaceMail(
         connection,
@@ -44,7 +45,7 @@ async function doubtWaiting({ connection, clock }: MailRestoreDependencies, revi
   }
 }
 
-/** Several tills may have shared the work, so the shelf is counted. */
+/** Several tills may have shared the work, so count the messages in the index. */
 async function countDoubted({ connection }: MailRestoreDependencies): Promise<number> {
   let count = 0
   for await (const { key } of onShelf(connection, 'trouble'))

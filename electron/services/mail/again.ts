@@ -9,7 +9,7 @@ type ResendDependencies = Uses<'connection' | 'clock'>
 
 const liftStops = ({ connection }: ResendDependencies) => changeMailing(connection, () => ({ stops: {} }))
 
-/** Makes a message due now, if it waits after a failure or has ended in one of these states. */
+/** Makes a message due now if it is waiting for a retry or has ended in one of these states. */
 const requeue = ({ connection, clock }: ResendDependencies, key: string, states: readonly MailState[]) =>
   changeMail(connection, key, now => {
     const hasFailed = now.state === 'waiting' && now.problem
@@ -21,7 +21,7 @@ export async function sendAgain(options: ResendDependencies, name: MailName): Pr
   await liftStops(options)
 }
 
-/** Ends every pause. @param states messages in these are sent again, unless somebody has dealt with them */
+/** Clears all retry delays. @param states messages in these states are resent, unless they have been marked as resolved */
 export async function sendAllAgain(options: ResendDependencies, states: readonly MailState[]): Promise<void> {
   const { connection, clock } = options
   const keys: string[] = []

@@ -8,10 +8,10 @@ import { changeMailing, readSetup } from './mailing'
 import type { Password } from './password'
 import { changeMail, ended, keptMs, pauseMs } from './store'
 
-/** A report has what is needed at its beginning; the rest is our own attachments. */
+/** The useful part of a bounce report is at the start; the rest is our own attachments. */
 const readBytes = 200_000
 
-/** Our message that a delivery status notification (RFC 3464) calls failed. A report of a delay is none. */
+/** Finds which of our messages a delivery status notification (RFC 3464) reports as failed. Delay reports are ignored. */
 export async function bounceIn(source: Uint8Array): Promise<{ key: string; answer: string } | undefined> {
   const { default: PostalMime } = await import('postal-mime')
   const { attachments } = await PostalMime.parse(source, { forceRfc822Attachments: true })
@@ -27,12 +27,12 @@ export async function bounceIn(source: Uint8Array): Promise<{ key: string; answe
 }
 
 /**
- * Reads the sender's mailbox for messages that came back or unsubscribe: a minute after this till has sent something,
- * and then after growing pauses. It changes nothing in the mailbox, which people may use too.
+ * Polls the sender's mailbox for bounces and unsubscribe requests, a minute after this till sends something and then at
+ * increasing intervals. It never modifies the mailbox, which staff may also use.
  */
 export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { password: Password }) {
   const { connection, replica, clock, log, silenceMs, password } = options
-  /** How far this till has read which mailbox. */
+  /** The mailbox being read, and this till's position in it. */
   let read = { mailbox: '', uid: 0 }
   let looks = 0
   const listeners: ((token: string) => Promise<void>)[] = []
@@ -52,7 +52,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
       greetingTimeout: silenceMs,
       socketTimeout: silenceMs,
     })
-    // The command that is running fails with the same error.
+    // The running command fails with the same error.
     imap.on('error', () => {})
     open.add(imap)
     try {
@@ -60,7 +60,8 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
       const { uidValidity } = await imap.mailboxOpen('INBOX', { readOnly: true })
       const mailbox = `${server.user} ${host} ${uidValidity}`
       if (read.mailbox !== mailbox) read = { mailbox, uid: 0 }
-      // A message may have been sent again, or a reader may have subscribed again, since another till read this far.
+      // Skip mail that another till has processed: since then, a message may have been resent or a recipient may have
+      // resubscribed.
       const { read: ofVenue } = (await readSetup(connection)).mailing
       if (ofVenue?.mailbox === mailbox) read.uid = Math.max(read.uid, ofVenue.uid)
       const recent = { since: new Date(clock.now() - keptMs), uid: `${read.uid + 1}:*` }
@@ -89,7 +90,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
   }
 
   async function note(source: Uint8Array): Promise<void> {
-    // A report that cannot be parsed must not hide those after it.
+    // An unparsable report must not block later ones.
     const bounce = await bounceIn(source).catch(() => undefined)
     if (!bounce) return
     await changeMail(connection, bounce.key, message =>
@@ -99,7 +100,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
     )
   }
 
-  /** Reads the mailbox now, if there is one. @returns why that failed */
+  /** Reads the mailbox now, if there is one. @returns the problem, if reading failed */
   const readNow = async (server: Server | undefined): Promise<MailProblem | undefined> =>
     server?.mailbox &&
     readReports(server, server.mailbox).then(
@@ -116,7 +117,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
       async work(signal) {
         const server = await password.unlock(settingOf(replica.state, 'mail'))
         if (!server?.mailbox) return pauseMs(Number.POSITIVE_INFINITY)
-        // The next look is due from the beginning of this one, however long the mailbox takes.
+        // Schedule the next poll from the start of this one, however long it takes.
         reading.soon(pauseMs(++looks + 1))
         const problem = await readNow(server)
         if (problem && !signal.aborted)
@@ -136,7 +137,7 @@ export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { passw
     ...reading,
     readNow,
     onUnsubscribe: (stop: (typeof listeners)[number]) => void listeners.push(stop),
-    /** Something was sent: makes sure that the mailbox is read within a minute. */
+    /** Call after sending, to ensure that the mailbox is read within a minute. */
     expect() {
       looks = 0
       reading.soon(pauseMs(1))

@@ -8,7 +8,7 @@ import { seatMinor } from '../../tools/testing/printing-till'
 import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 
-it('mails reprinted tickets to their buyer, only a warning to a typed address, and the end of a reservation', async () => {
+it('emails reprinted tickets to the buyer, only a warning to a typed address, and a notice when a reservation is released', async () => {
   using provider = await startProvider()
   await using foyer = await startFoyer()
   const { staff } = foyer

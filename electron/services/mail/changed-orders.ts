@@ -21,11 +21,11 @@ import { readerOf } from './readers'
 const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTickets: z.boolean() }))
 const releasedMail = mailKind('reservation-released', mailedOrder)
 
-/** The guest has cancelled it at the window, or the waiting list has ended its offer: neither is news. */
+/** No email is needed if the customer cancelled it at the kiosk or the waiting list ended its offer. */
 const isReleasedByVenue = ({ action, by, operationId }: OrderStep) =>
   isAction(action, 'reservation-let-go') && by !== windowSeller && !operationId.startsWith('offer-ended.')
 
-/** Writes to an order's guest after a step that has ended the tickets or the reservation that they hold. */
+/** Emails an order's customer after a step that invalidates their tickets or releases their reservation. */
 export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'clock' | 'log'>) {
   const { connection, replica, clock, log } = options
 
@@ -37,7 +37,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
     const to = username ? { username, address: typed } : { address }
     const mailId = v5(`${step.operationId} changed`, v5.URL)
     const message = { mailId, orderId, to, shop, language, at: instantOf(clock) }
-    // A reprint is also how the staff end tickets that went to a mistyped address.
+    // Staff also use a reprint to invalidate tickets that were sent to a mistyped address.
     const hasTickets = !typed || order.moves !== undefined || !isAction(step.action, 'reprint')
     const mail = isReleasedByVenue(step)
       ? releasedMail.queue({ ...message, data: { orderId, number } })
@@ -64,7 +64,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
     )
 }
 
-/** Write these messages as the order stands when they are sent. */
+/** Writers for these messages, based on the order's state at the time of sending. */
 export const changedOrderWriters = (sources: OrderSources): MailTemplate[] => [
   replacedMail.writer(async ({ orderId, number, hasTickets }, reader) => {
     const order = await readOrder(sources.connection, orderId)

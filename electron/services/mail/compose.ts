@@ -7,7 +7,7 @@ import { asHtml, asText } from './layout'
 import type { EmailContent } from './outbox'
 import type { Addressee } from './readers'
 
-/** The letter between a greeting and the venue's name and address. */
+/** Wraps the email in a greeting and the venue's name and address. */
 export function framed(letter: EmailContent, { name, language }: Addressee, state: ReplicaState): EmailContent {
   const text = catalogues[language].mailText.letter
   const venue = venueOf(state)
@@ -16,11 +16,14 @@ export function framed(letter: EmailContent, { name, language }: Addressee, stat
   return { ...letter, body: [text.greeting(name && oneLine(name)), ...letter.body, closing] }
 }
 
-/** The same at every try, so that a mailbox can tell a copy. It holds the key, by which a bounce finds its message. */
+/**
+ * Stable across retries, so that mailboxes can detect duplicates. It contains the key, so that a bounce can be matched to
+ * its message.
+ */
 const messageIdOf = (key: string, sender: string) =>
   `<ticketcd.${Buffer.from(key).toString('base64url')}@${sender.split('@')[1]}>`
 
-/** The key of our message whose headers stand in `text`. */
+/** Extracts the key of one of our messages from the headers quoted in `text`. */
 export function keyIn(text: string): string | undefined {
   const [, encoded] = /^Message-ID:\s*<ticketcd\.([\w-]+)@/im.exec(text) ?? []
   return encoded && Buffer.from(encoded, 'base64url').toString()
@@ -31,15 +34,15 @@ interface ComposeContext {
   reader: Addressee
   state: ReplicaState
   nowMs: number
-  /** A test message has none. */
+  /** Undefined for a test message. */
   key?: string
 }
 
-/** The token in the subject of an email that unsubscribes. */
+/** Extracts the token from the subject of an unsubscribe email. */
 export const tokenIn = (subject: string): string | undefined =>
   /\bunsubscribe[ +]([\w.~-]+)\s*$/i.exec(subject)?.[1]
 
-/** Why a letter came and how to stop such letters: at its foot, and in headers (RFC 2369, RFC 8058). */
+/** The reason for an email and how to unsubscribe, both in the footer and in headers (RFC 2369, RFC 8058). */
 function unsubscribing({ why, stop }: EmailContent, { sender, reader, state }: ComposeContext) {
   const foot: EmailBlock[] = why ? [why] : []
   if (!stop) return { foot, headers: {} }
@@ -69,7 +72,7 @@ export async function compose(letter: EmailContent, envelope: ComposeContext): P
     subject: oneLine(subject),
     date: new Date(nowMs),
     ...(key && { messageId: messageIdOf(key, sender) }),
-    // Asks for no out-of-office replies.
+    // Suppress out-of-office replies.
     headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': reader.language, ...headers },
     text: asText([...body, ...foot]),
     html: asHtml(body, foot, reader.language),

@@ -13,25 +13,25 @@ import { changeMail, ended, type VersionedMail, instantAt, pauseMs, replaceMail,
 
 export interface Courier extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
   writers: readonly MailTemplate[]
-  /** How long a server may be silent. */
+  /** Inactivity timeout for the server. */
   silenceMs: number
   smtp: Smtp
   signal: AbortSignal
 }
 
-/** How long the other tills leave a message to the till that has begun with it. */
+/** How long a message is reserved for the till that started sending it. */
 export const turnMs = 3 * 60_000
 
 type DeliveryResult = SmtpOutcome | { state: 'dropped'; problem: { cause: 'no-address' | 'outdated' } }
 
 /**
- * Tries once to send a message that waits, and records what came of it.
+ * Makes one attempt to send a pending message and records the outcome.
  *
- * The server takes a message with the dot that ends it. A till sends that dot only after it has itself changed the
- * message from `waiting` to `sending`, which one till at most can do. If it dies before, the message is tried again. If
- * it dies afterwards, the message becomes uncertain.
- * @param server the setup's, with this till's password
- * @returns undefined if another till was faster
+ * An SMTP server accepts a message on receiving the terminating dot. A till sends that dot only after changing the
+ * message from `waiting` to `sending`, which at most one till can do. If the till crashes before that change, the message
+ * is retried. If it crashes afterwards, the message becomes uncertain.
+ * @param server the configured server, with this till's password
+ * @returns undefined if another till won the race
  */
 export async function deliver(
   courier: Courier,
@@ -51,7 +51,7 @@ export async function deliver(
     const answer = oneLine(error instanceof Error ? error.message : String(error))
     return { state: 'waiting', problem: { cause: 'unwritable', answer } }
   })
-  // The log names neither the address nor the server's answer, which may repeat it.
+  // Log neither the address nor the server's response, which may contain it.
   const labels = {
     'labels.mail': mailKey(value),
     'labels.state': end.state,
@@ -59,11 +59,11 @@ export async function deliver(
   }
   log.info({ 'event.action': 'mail-tried', ...labels }, 'tried to send an email')
 
-  // The other tills must see the stop before they see that the message waits again.
+  // Other tills must see that sending is paused before they see that the message is pending again.
   const stopMs =
     end.state === 'waiting' && !signal.aborted ? await stopSending(courier, setup, end.problem) : 0
   const record = (now: StoredMail) => {
-    // A late answer still counts after another till has called the message uncertain.
+    // A late response still applies after another till has marked the message as uncertain.
     if (now.tries !== tries || !['waiting', 'sending', 'uncertain'].includes(now.state)) return undefined
     return end.state === 'waiting'
       ? waitingAfter(end.problem, now, clock.now(), stopMs)
@@ -75,8 +75,8 @@ export async function deliver(
 }
 
 /**
- * A limit or a password says nothing about the message, which keeps its place. A server may refuse the sender for one
- * message only, so another is tried first when the stop ends.
+ * Limit and password failures are unrelated to the message, so it keeps its place in the queue. A server may reject the
+ * sender for one message only, so a different message is tried first when sending resumes.
  */
 function waitingAfter(problem: MailProblem, message: StoredMail, nowMs: number, stopMs: number): StoredMail {
   const { cause } = problem

@@ -1,19 +1,19 @@
 import type { MailCause, MailProblem, MailServer } from '#shared/mail/mail'
 
-/** The venue's server as a till uses it. */
+/** The venue's mail server, with the password that this till uses. */
 export type Server = MailServer & { mailPassword?: string | undefined }
 
-/** What nodemailer and imapflow say about a failure. */
+/** The error fields provided by nodemailer and imapflow. */
 export interface SmtpError extends Error {
   code?: string | undefined
   command?: string | undefined
-  /** The status of an SMTP server's answer. */
+  /** The SMTP reply code. */
   responseCode?: number | undefined
   response?: unknown
   authenticationFailed?: boolean
 }
 
-/** Puts a failure into words that the screens have a sentence for. */
+/** Maps a failure to a problem that the UI has a message for. */
 export function problemOf(failure: SmtpError): MailProblem {
   const words = typeof failure.response === 'string' ? failure.response : failure.message
   return { cause: causeOf(failure), answer: oneLine(words) }
@@ -34,7 +34,7 @@ function causeOf(failure: SmtpError): MailCause {
 
 export const withoutAddresses = (words: string): string => words.replace(/\S+@\S+/g, '…')
 
-/** Enhanced status codes (RFC 3463) that say the same at any point of the talk, without their first digit. */
+/** Enhanced status codes (RFC 3463) that mean the same at every stage of the SMTP session, without their first digit. */
 const statuses: Partial<Record<string, MailCause>> = {
   '1.7': 'sender',
   '1.8': 'sender',
@@ -48,7 +48,10 @@ const statuses: Partial<Record<string, MailCause>> = {
   '7.30': 'no-passwords',
 }
 
-/** Tells an answer about this message from one about the venue's account. Words decide where the status is vague. */
+/**
+ * Distinguishes problems with this message from problems with the venue's account. Falls back to the response text if the
+ * status is vague.
+ */
 function causeOfAnswer({ code, command = '', response }: SmtpError, reply: number): MailCause {
   const words = withoutAddresses(String(response))
   const [, status = ''] = /^\d{3}[ -]#?[45]\.(\d+\.\d+)/.exec(words) ?? []
@@ -64,7 +67,7 @@ function causeOfAnswer({ code, command = '', response }: SmtpError, reply: numbe
   const hasNamedReader = command === 'RCPT TO' || command === 'DATA'
   if (isForNow) return hasNamedReader && reply !== 421 ? 'later' : 'limit'
   if (code === 'EAUTH' || reply === 530) return 'sign-in'
-  // Many servers say only at the recipient, or after the message, that they do not serve this sender.
+  // Many servers do not reject a sender until the recipient or the message has been sent.
   if (!hasNamedReader || /relay|authenticat|sender|client|send ?as|suspended/i.test(words)) return 'sender'
   const isPolicy = status.startsWith('7.')
   if (command === 'DATA')
@@ -72,5 +75,5 @@ function causeOfAnswer({ code, command = '', response }: SmtpError, reply: numbe
   return isPolicy && !/recipient/i.test(words) ? 'sender' : 'recipient'
 }
 
-/** The server's certificate is always checked: against the venue's own, if there is one. */
+/** The server's certificate is always verified, against the venue's own certificate if one is configured. */
 export const trustOf = ({ certificate }: Server) => (certificate ? { ca: certificate } : {})

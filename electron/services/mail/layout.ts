@@ -1,6 +1,6 @@
 import type { EmailBlock } from '#shared/mail/mail'
 
-/** A letter as plain text. A table's columns are padded, for readers whose letters all have one width. */
+/** Renders an email as plain text. Table columns are padded to line up in a monospace font. */
 export function asText(body: readonly EmailBlock[]): string {
   const blocks = body.map(block => {
     if (typeof block === 'string') return block
@@ -15,7 +15,7 @@ export function asText(body: readonly EmailBlock[]): string {
   return `${blocks.join('\n\n')}\n`
 }
 
-/** A letter as HTML that loads nothing. All its words stay text. */
+/** Renders an email as HTML with no external resources. All text is escaped. */
 export function asHtml(body: readonly EmailBlock[], foot: readonly EmailBlock[], language: string): string {
   const html = (block: EmailBlock) => {
     if (typeof block === 'string') return `<p dir="auto">${escaped(block)}</p>`

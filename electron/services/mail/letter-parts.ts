@@ -15,10 +15,10 @@ import type { Uses } from '../../terminal/uses'
 import { collectCode, ensureCollectSecret } from '../orders'
 import type { MailRecipient } from './outbox'
 
-/** A group's seats are counted, and not listed. */
+/** For larger groups, show the number of seats instead of listing them. */
 const seatsListed = 12
 
-/** The parts that letters to guests share. They show each performance as it stands now. */
+/** Shared building blocks for customer emails. They show each performance's current details. */
 export function letterParts(
   sources: Uses<'connection' | 'replica' | 'clock'>,
   { language, timeZone }: MailRecipient,
@@ -38,7 +38,7 @@ export function letterParts(
     return seat ? placeText.seat(named(areaName), seat.row, seat.seat) : named(areaName)
   }
 
-  /** What, when and where, with those of `lines` that are for this performance. */
+  /** A performance's name, time and location, with its tickets from `lines`. */
   function performance(eventId: string, lines: readonly TicketLine[] = []): EmailBlock[] {
     const event = eventOf(eventId)
     if (!event) return []
@@ -66,13 +66,16 @@ export function letterParts(
         .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
         .flatMap(({ eventId }) => performance(eventId, lines)),
 
-    /** The link to the account with which an order was made at the kiosk. */
+    /** A link to the account that placed the order at the kiosk. */
     account({ buyer, seller }: Order): EmailBlock[] {
       const link = buyer && seller === windowSeller && publicLink(state, accountPath)
       return link ? [{ link, label: guestMailText.seeAccount }] : []
     },
 
-    /** What is to pay for a reservation, and by when. One with a deposit does not run out. An invoice gets them only once it is corrected. */
+    /**
+     * The amount due for a reservation, and the deadline. A reservation with a deposit does not expire. For an invoice,
+     * this is only used after a correction.
+     */
     terms(order: Order): EmailBlock[] {
       const { number, currency, invoice } = order
       if (invoice) {
@@ -99,7 +102,7 @@ export function letterParts(
       return [guestMailText.collectCode, { code: collectCode(sources, order) }]
     },
 
-    /** An attachment for each performance, because some calendars take only a file's first entry. */
+    /** One attachment per performance, because some calendar apps import only the first entry in a file. */
     calendars: (eventIds: readonly string[]) =>
       eventIds
         .flatMap(eventId => eventOf(eventId) ?? [])

@@ -10,7 +10,7 @@ import { indexed, mailAbout, readMail } from './store'
 
 type MailListDependencies = Uses<'connection' | 'replica'>
 
-/** How many messages of each shelf the outbox lists. */
+/** The maximum number of messages that the outbox lists for each `Shelf`. */
 const listedAtMost = 50
 
 export const newestFirst = async ({ connection }: MailListDependencies, orderId: string): Promise<StoredMail[]> =>
@@ -18,7 +18,7 @@ export const newestFirst = async ({ connection }: MailListDependencies, orderId:
     .map(({ value }) => value)
     .sort((a, b) => b.queuedAt.localeCompare(a.queuedAt))
 
-/** An order's page has no other place for the venue's stop, so its waiting messages name it. */
+/** The order page has nowhere else to show that sending is paused, so the reason appears on its pending messages. */
 export async function orderList(sources: OutlookSources, orderId: string): Promise<MailList> {
   const messages = await newestFirst(sources, orderId)
   const stop = messages.some(({ state }) => state === 'waiting') ? await readStop(sources) : undefined
@@ -56,7 +56,10 @@ async function listOf(sources: MailListDependencies, messages: readonly StoredMa
   }
 }
 
-/** A message keeps no customer's address. Once its customer is merged, today's address may not be the one that it went to. */
+/**
+ * Messages do not store the customer's address. After a merge, the current address may differ from the one the message
+ * was sent to.
+ */
 async function mayHaveGoneElsewhere({ connection }: MailListDependencies, { state, address, username }: StoredMail) {
   if (address || !username || state === 'waiting') return false
   const kv = await connection.get(keyspace.user.key(username))
@@ -84,7 +87,7 @@ async function rowOf(sources: MailListDependencies, message: StoredMail): Promis
   }
 }
 
-/** Yields a list now, and again after each change of a setting, of the running tills, or of messages that `isAbout` wants. */
+/** Yields a list immediately, and again whenever a setting, the set of running tills or a message matching `isAbout` changes. */
 export async function* follow(
   { replica }: MailListDependencies,
   read: () => Promise<MailList>,

@@ -11,12 +11,12 @@ const { mail, mailing } = keyspace.config
 
 export type StoredMailing = ReturnType<typeof mailing.read>
 
-/** The venue's mail server, and what the tills have noted about it. */
+/** The venue's mail server, and the status that the tills have recorded for it. */
 export interface MailSetup {
   server: Server | undefined
   serverRevision: number
   mailing: StoredMailing
-  /** Holds while both are as they were read. */
+  /** Succeeds if neither has changed since it was read. */
   unchanged: Compare[]
 }
 
@@ -24,7 +24,7 @@ export async function readSetup(connection: Connection): Promise<MailSetup> {
   const keys = [mail.key(), mailing.key()]
   const found = await readKeys(connection, keys)
   const [server, noted] = keys.map(key => found.get(key))
-  // Notes that cannot be read are made anew, and must not stop the post.
+  // An unreadable status is recreated, because it must not block sending.
   const notes = noted && mailing.decode(noted.value)
   return {
     server: server && mail.read(server),
@@ -36,7 +36,7 @@ export async function readSetup(connection: Connection): Promise<MailSetup> {
 
 export const putMailing = (value: StoredMailing): Op => put(mailing.key(), mailing.encode(value))
 
-/** Changes some of the notes, and writes nothing if they stay the same. @throws Refusal `EDITED_MEANWHILE` */
+/** Updates part of the status, skipping the write if nothing changes. @throws Refusal `EDITED_MEANWHILE` */
 export async function changeMailing(
   connection: Connection,
   change: (now: MailSetup) => Partial<StoredMailing>,

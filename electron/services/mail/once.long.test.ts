@@ -34,7 +34,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     mailbox: undefined,
   })
 
-  it('keeps messages until there is a server, and three tills then send each once', async () => {
+  it('keeps messages until a server is configured, then sends each exactly once across three tills', async () => {
     await using venue = await openMailVenue()
     const [till] = [await venue.startTill(), await venue.startTill(), await venue.startTill()] as const
     const messages = await Promise.all(Array.from({ length: 12 }, () => venue.queue()))
@@ -60,7 +60,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     ['with the server’s 250 on its way', { answers: taken }, 'uncertain', 1],
     ['between the 250 and the write that records it', { answers: taken, goesOn: true }, 'uncertain', 1],
   ]
-  it.each(cuts)('sends nothing twice when a till dies %s', async (_, { goesOn, ...where }, state, copies) => {
+  it.each(cuts)('sends nothing twice when a till crashes %s', async (_, { goesOn, ...where }, state, copies) => {
     await using venue = await openMailVenue()
     const first = await venue.startTill()
     let hasDied = false
@@ -81,7 +81,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     venue.clock.pass(turnMs)
     const second = await venue.startTill()
     await poll(message.stored).toMatchObject({ state })
-    // A later message that has gone out shows that the till has had its chance to repeat the first.
+    // Once a later message has been sent, the till has had its chance to resend the first.
     venue.clock.pass(pauseMs(99))
     await poll((await venue.queue()).stored).toMatchObject({ state: 'sent' })
     expect(await server.taken(message.address)).toBe(copies)
@@ -93,7 +93,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     expect(new Set((await server.received(message.address)).map(({ messageId }) => messageId)).size).toBe(1)
   })
 
-  it('sends no dot when it is unknown whether the cluster has noted the handover, and tries again', async () => {
+  it('withholds the final dot and retries when it is unknown whether the cluster recorded the handover', async () => {
     await using venue = await openMailVenue()
     let isLost = true
     const through = (connection: Connection): Connection =>
@@ -113,7 +113,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     expect(await server.taken(message.address)).toBe(1)
   })
 
-  it('does not let a till that was too slow finish a message that another has sent', async () => {
+  it('does not let a slow till finish a message that another till has sent', async () => {
     await using venue = await openMailVenue()
     let goOn: ((files: []) => void) | undefined
     const slow = await venue.startTill({ attachments: () => new Promise<[]>(resolve => (goOn = resolve)) })
@@ -139,7 +139,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await poll((await venue.queue()).stored).toMatchObject(end)
   })
 
-  it('tries again after growing pauses, and holds no other message up meanwhile', async () => {
+  it('retries with increasing delays, without blocking other messages', async () => {
     await using venue = await openMailVenue()
     await (await venue.startTill()).use(server.settings)
     const message = await venue.queue('busy')
@@ -153,7 +153,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await poll(message.stored).toMatchObject({ state: 'sent', tries: 4 })
   })
 
-  it('sends at once what has failed, when the setting is mended', async () => {
+  it('retries failed messages immediately when the setting is corrected', async () => {
     await using venue = await openMailVenue()
     const till = await venue.startTill()
     const [closed = 0] = await drawPorts(1)
@@ -164,7 +164,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await poll(message.stored).toMatchObject({ state: 'sent' })
   })
 
-  it('sends neither what is withdrawn, nor what is out of date', async () => {
+  it('does not send withdrawn or outdated messages', async () => {
     await using venue = await openMailVenue()
     const till = await venue.startTill()
     const at = instantOf(venue.clock)
@@ -176,7 +176,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     expect(await withdrawn.stored()).toMatchObject({ state: 'dropped', tries: 0 })
   })
 
-  it('sends what waited in a backup only when a person asks, though nothing has recorded the restore', async () => {
+  it('sends a backup’s pending messages only on request, even if the restore was not recorded', async () => {
     await using venue = await openMailVenue()
     const before = await venue.startTill()
     const inBackup = await venue.queue()
@@ -202,7 +202,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await poll(inBackup.stored).toMatchObject({ state: 'sent' })
   })
 
-  it('hands an unsubscription in the sender’s mailbox up once, whichever till reads it', async () => {
+  it('reports an unsubscribe request in the sender’s mailbox once, whichever till reads it', async () => {
     await using venue = await openMailVenue()
     const tills = [await venue.startTill(), await venue.startTill()]
     const tokens: string[] = []
@@ -217,7 +217,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     expect(tokens).toEqual(['nora.K3-x'])
   })
 
-  it('says why a test message fails', async () => {
+  it('explains why a test message failed', async () => {
     await using venue = await openMailVenue()
     const till = await venue.startTill()
     const tried = async (more: Partial<MailServer>, password?: string) => {
@@ -242,7 +242,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
   })
 })
 
-it('drops a message that has waited for a server for 30 days, and leaves no key of it after 30 more', async () => {
+it('drops a message after 30 days without a server, and deletes its keys after another 30', async () => {
   await using venue = await openMailVenue()
   const message = await venue.queue()
   venue.clock.pass(keptMs)

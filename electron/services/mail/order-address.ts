@@ -19,7 +19,7 @@ const papersIn = (kvs: readonly KeyValue[]): StoredMail[] =>
 export const papersMailed = async (connection: Connection, orderId: string): Promise<StoredMail[]> =>
   papersIn(await allUnder(connection, keyspace.mail.prefix(orderId)))
 
-/** Whether the last message with an order's documents was refused. */
+/** Whether the last message with an order's documents bounced. */
 export const hasBounced = async (connection: Connection, orderId: string): Promise<boolean> =>
   (await papersMailed(connection, orderId))[0]?.state === 'bounced'
 
@@ -27,7 +27,7 @@ export const hasBounced = async (connection: Connection, orderId: string): Promi
 export const isInDoubt = ({ state, problem }: StoredMail): boolean =>
   state === 'bounced' || problem?.cause === 'withdrawn'
 
-/** The message that last took each order's documents to a typed address, unless that is in doubt. */
+/** For each order, the last message that sent its documents to a typed address, unless that address may be wrong. */
 export async function typedMailsOf(
   connection: Connection,
   orderIds: readonly string[],
@@ -38,7 +38,7 @@ export async function typedMailsOf(
     const success = some.map(orderId => getPrefix(keyspace.mail.prefix(orderId)))
     const { results } = await connection.txn({ compare: [], success })
     for (const [n, orderId] of some.entries()) {
-      // A copy that was withdrawn casts no doubt on the address that had the original.
+      // Withdrawing a copy does not imply that the original's address was wrong.
       const last = papersIn(rangeAt(results, n).kvs).find(mail => mail.problem?.cause !== 'withdrawn')
       if (last?.address && !isInDoubt(last)) mails.set(orderId, last)
     }
@@ -46,11 +46,11 @@ export async function typedMailsOf(
   return mails
 }
 
-/** That message's address. */
+/** The address of the message that `typedMailsOf` finds for this order. */
 export const typedAddressOf = async (connection: Connection, orderId: string): Promise<string | undefined> =>
   (await typedMailsOf(connection, [orderId])).get(orderId)?.address
 
-/** Where mail about an order goes: to the address that was typed for it, or else to its buyer's. */
+/** The address for emails about an order: the one typed for it, falling back to the buyer's. */
 export async function addressOfOrder(
   sources: Uses<'connection' | 'replica'>,
   { orderId, buyer: username, seller }: Pick<Order, 'orderId' | 'buyer' | 'seller'>,
@@ -59,7 +59,10 @@ export async function addressOfOrder(
   return (await readerOf(sources, { username, address, shop: seller })).address
 }
 
-/** What stays of a message whose time is over. An order's typed address stays while its guest may need news. */
+/**
+ * The remainder of a message after its retention period. An order's typed address is kept while the customer may still
+ * need updates.
+ */
 export async function afterItsTime(
   { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
   message: StoredMail,

@@ -14,7 +14,7 @@ import type { MailTemplate } from './outbox'
 
 export type OrderSources = Uses<'connection' | 'replica' | 'clock'> & Service<'paper', 'pdf'>
 
-/** Writes the message that carries an order's documents, as the order stands when it is sent. */
+/** Writes the email with an order's documents, based on the order's state at the time of sending. */
 export const orderWriter = (sources: OrderSources): MailTemplate =>
   orderMail.writer(async ({ orderId }, reader) => {
     const order = await readOrder(sources.connection, orderId)

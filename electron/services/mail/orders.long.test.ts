@@ -44,7 +44,7 @@ const filesOf = (message: Email | undefined) =>
     ),
   )
 
-/** Queues the promoters' pages as a further till would. The application looks only once a minute. */
+/** Queues the promoters' reports as another till would, because the application only checks once a minute. */
 async function queuePages(connection: Connection): Promise<void> {
   const replica = createReplica({ connection, log, now: Date.now })
   const warehouse = createWarehouse(() => ({ file: ':memory:', ...connection.access }), log)
@@ -100,7 +100,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     return server.received(address)
   }
 
-  it('brings the buyer tickets and receipt in their language, once for a call that is repeated', async () => {
+  it('sends the buyer tickets and a receipt in their language, only once if the call is repeated', async () => {
     const address = 'jana@example.test'
     const orderId = await sell(german(address))
     const call = { operationId: newId(), orderId }
@@ -119,7 +119,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     ])
   })
 
-  it('brings a reservation with its last day, and an invoice, both without tickets', async () => {
+  it('sends a reservation with its deadline, and an invoice, both without tickets', async () => {
     const [reserved, invoiced] = [german('res@example.test'), german('inv@example.test')]
     const to = { name: 'A School', street: 'Quayside 7', postalCode: '1010', city: 'Town', country: 'AT' }
     for (const { order } of [
@@ -136,7 +136,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     expect(filesOf(invoice)).toEqual(['invoice application/pdf %PDF', calendar])
   })
 
-  it('brings a guest with five orders one notification, and a promoter one page, in their language', async () => {
+  it('sends one notification to a customer with five orders and one report to a promoter, in their language', async () => {
     const [guest, promoter] = [german('five@example.test'), german('olga@example.test')]
     const [buyer, eventId, presenter] = [await known(guest), 'hamlet', 'Northlight']
     const { details, ...event } = newPerformance(eventId, {
@@ -170,14 +170,14 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     expect(sales?.text).toContain('weil die Kasse Sie als Veranstalter')
     expect(sales?.headers.find(({ key }) => key === 'list-unsubscribe')?.value).toMatch(/mailto:.+sales\./)
     await queuePages(keys)
-    // Messages go out in their order, so a copy would be there before this one.
+    // Messages are sent in order, so a duplicate would arrive before this one.
     const later = await sell(german('later@example.test'))
     await send(later)
     await shown(later, 'sent')
     expect([await server.taken(guest.email), await server.taken(promoter.email)]).toEqual([1, 1])
   })
 
-  it('asks for an address where there is no buyer, and sends there again', async () => {
+  it('asks for an address if there is no buyer, and reuses it when resending', async () => {
     const orderId = await sell()
     await expect(send(orderId)).rejects.toMatchObject({ code: 'NO_MAIL_ADDRESS' })
     for (const wrong of ['tom', 'a@example.test, b@example.test', 'a@example.test\r\nBcc: b@example.test'])
@@ -188,7 +188,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     await expect.poll(() => server.taken('tom@example.test')).toBe(2)
   })
 
-  it('keeps five scripts, markup and header lines in a name as text', async () => {
+  it('treats five writing systems, markup and header lines in a name as plain text', async () => {
     const scripts = 'Zoë Иванова 山田 نورا Ελένη'
     const name = `${scripts} <b>"x"</b>\r\nBcc: other@example.test`
     await send(await sell({ name, email: 'zoe@example.test' }))
@@ -199,7 +199,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     expect(message?.html).toContain(`${scripts} &#60;b&#62;`)
   })
 
-  it('shows an address that the server refuses, asks for another, and forgets it later', async () => {
+  it('shows an address that the server rejects, asks for another, and later deletes it', async () => {
     const address = 'nobody.sender@example.test'
     const orderId = await sell()
     await send(orderId, address)
@@ -215,7 +215,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     expect((await mailAbout(keys, orderId))[0]?.value).toMatchObject({ state: 'bounced', isSettled: true })
   })
 
-  it('shows a message that comes back to the sender’s mailbox, and lists it until it is dealt with', async () => {
+  it('shows a message that bounces to the sender’s mailbox, and lists it until it is resolved', async () => {
     const orderId = await sell()
     await send(orderId, 'gone@example.test')
     await shown(orderId, 'sent')
@@ -233,7 +233,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     expect((await auditKeyspace(keys)).violations).toEqual([])
   })
 
-  it('shows the password nowhere, and gives it to no other server', async () => {
+  it('never shows the password or sends it to another server', async () => {
     const answers = [await page.mail.server({}), await page.keyspace.query({ range: ['a', 'z'], limit: 500 })]
     expect(JSON.stringify(answers)).toContain('mail-server-set')
     expect(JSON.stringify(answers)).not.toContain(account.password)

@@ -9,7 +9,7 @@ import { typedAddressOf } from './order-address'
 const [eventId, toEventId] = ['friday', 'saturday']
 const address = 'walk@example.test'
 
-it('mails the tickets for another date once to the typed address, which the new order keeps, and tells the guest of no refund', async () => {
+it('emails rebooked tickets once to the typed address, keeps that address on the new order, and sends no refund notice', async () => {
   await using foyer = await startFoyer(async keys => {
     for (const id of [eventId, toEventId]) await openHall(keys, { eventId: id, rows: 1, blocks: [2] })
   })

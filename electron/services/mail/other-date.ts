@@ -7,7 +7,7 @@ import { typedAddressOf } from './order-address'
 import { readerOf } from './readers'
 import { sendOrder } from './send-order'
 
-/** Mails the tickets for another date to where mail about the old ones goes. The new order's news follows them. */
+/** Emails rebooked tickets to the address used for the original order. Later updates about the new order go there too. */
 export const mailOtherDate =
   (options: Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'>): AfterRebooking =>
   async (by, { orderId, earlierId }) => {
@@ -15,7 +15,7 @@ export const mailOtherDate =
       const typed = await typedAddressOf(options.connection, earlierId)
       const { buyer: username, seller: shop } = await readOrder(options.connection, earlierId)
       const reader = await readerOf(options, { username, address: typed, shop })
-      // The shop that vouches for an address has not made the new order.
+      // The shop that vouches for the address did not create the new order.
       const address = reader.shop ? reader.address : typed
       const isMailed = typed || (reader.address && settingOf(options.replica.state, 'mail'))
       const operationId = v5(`${orderId} other date`, v5.URL)

@@ -5,82 +5,82 @@ import type { Op } from '../../cluster/etcd/model'
 import { absent, nested, put, remove } from '../../cluster/etcd/txn'
 import { keyspace, mailKey, outboxKey, type StoredMail } from '../../data/keyspace'
 
-/** The words of a message. The mail service adds the greeting and the venue's name, and makes plain text and HTML. */
+/** The content of an email. The mail service adds the greeting and the venue's name, and renders it as plain text and HTML. */
 export interface EmailContent {
   subject: string
   body: EmailBlock[]
-  /** For a message that is not about an order: the sentence at its foot that says why it came. */
+  /** For a message that is not about an order: the footer sentence explaining why it was sent. */
   why?: string | undefined
   /**
-   * How the reader stops such messages, for the foot and `List-Unsubscribe`. With a public address, that is a link to
-   * `path`, which must also take a POST (RFC 8058). Otherwise it is an email to the venue, whose `token` comes back
-   * through `mail.onUnsubscribe`. A token has only letters, digits and `._~-`.
+   * How to unsubscribe, for the footer and `List-Unsubscribe`. If the venue has a public address, this is a link to
+   * `path`, which must also accept a POST (RFC 8058). Otherwise it is an email to the venue, and `token` is passed to the
+   * `mail.onUnsubscribe` callbacks. A token may contain only letters, digits and `._~-`.
    */
   stop?: { token: string; path: string } | undefined
-  /** Called only when the message is really sent. */
+  /** Called only when the message is actually sent. */
   attachments?(): Promise<{ fileName: string; base64: string; contentType?: string }[]>
 }
 
-/** Whom a letter is written for. */
+/** The recipient of an email. */
 export interface MailRecipient {
-  /** Absent where the message has only an address. */
+  /** Undefined if the message has only an address. */
   username?: string | undefined
-  /** Set where only this shop vouches for the address: the letter may tell of nothing but its orders. */
+  /** Set if only this shop vouches for the address. The email may then mention only that shop's orders. */
   shop?: string | undefined
-  /** The staff read it in the outbox, so it must hide what only the mailbox's owner may know. */
+  /** Staff read previews in the outbox, so a preview must hide anything meant only for the recipient. */
   isPreview?: boolean
   language: Language
-  /** The venue's. */
+  /** The venue's time zone. */
   timeZone: string
 }
 
-/** Writes the letters of one kind. A capability hands it to `mail.addWriter`. */
+/** Writes one kind of email. A capability registers it with `mail.addWriter`. */
 export interface MailTemplate {
   kind: string
-  /** @returns undefined where there is nothing to say any more: the message is dropped */
+  /** @returns undefined if the message is no longer relevant and should be dropped */
   write(data: unknown, reader: MailRecipient): Promise<EmailContent | undefined>
 }
 
-/** A message as a service queues it. */
+/** A message to be queued by a service. */
 export interface NewMail<Data> {
-  /** Derived from the cause, such as `soon.<eventId>`. An id is known for 30 days after its message has gone out. */
+  /** Derived from the cause, such as `soon.<eventId>`. An id is remembered for 30 days after its message is sent. */
   mailId: string
-  /** A user's address and language are looked up when the message is sent. A typed address goes before the user's. */
+  /** A user's address and language are looked up when the message is sent. A typed address takes precedence over the user's. */
   to: { username: string; address?: string | undefined } | { address: string; username?: string | undefined }
-  /** Ids and figures, but no names or addresses: erasing a person does not look in here. */
+  /** Ids and figures only. Names and addresses must not go here, because erasing a person does not check this field. */
   data: Data
-  /** Now, as an instant. */
+  /** The current time, as an instant. */
   at: string
   /**
-   * When the reader must have it, such as the start of the performance that it is about. The earliest goes first.
-   * Leave it out where somebody is waiting, as for a code: such a message goes before all that have one.
+   * The delivery deadline, such as the start of the performance. The earliest deadline is sent first. Omit it if someone
+   * is waiting for the message, such as a code: messages without a deadline have top priority.
    */
   neededBy?: string | undefined
-  /** It is dropped if it has not gone out by then. */
+  /** The message is dropped if it has not been sent by this time. */
   notAfter?: string | undefined
-  /** The order that shows it. A message without a user needs one. */
+  /** The order on which the message is listed. Required if the message has no user. */
   orderId?: string | undefined
-  /** The seller of its orders. If that shop has signed the user up, their unconfirmed address gets it. */
+  /** The seller of the orders concerned. If that shop registered the user, the message may go to their unconfirmed address. */
   shop?: string | undefined
-  /** Its address replaces the buyer's for the order's news. */
+  /** This message's address replaces the buyer's for updates about the order. */
   isCorrection?: boolean | undefined
-  /** For an address that may be a stranger's: the user's name is left out. */
+  /** Omits the user's name, for an address that may belong to someone else. */
   isNameless?: boolean | undefined
-  /** For a reader who has chosen no language. */
+  /** Fallback for a recipient who has not chosen a language. */
   language?: string | undefined
   /** The till that should send it, if it can. */
   terminalId?: string | undefined
 }
 
 /**
- * Defines a kind of message. A service puts `queue(…)` into the transaction that records the cause, and gives the mail
- * service a `writer(…)`.
+ * Defines a kind of message. A service adds `queue(…)` to the transaction that records the cause, and registers a
+ * `writer(…)` with the mail service.
  */
 export function mailKind<S extends z.ZodType>(kind: string, shape: S) {
   return {
     /**
-     * One nested operation, which does nothing if the message was queued before. The transaction around it can have up
-     * to 126 operations, and must not queue one message twice.
+     * Returns one nested operation, which does nothing if the message was already queued. The enclosing transaction can
+     * have up to 126 operations and must not queue the same message twice.
      */
     queue({ to, at, orderId, data, ...rest }: NewMail<z.input<S>>): Op {
       const message: StoredMail = {
@@ -104,7 +104,7 @@ export function mailKind<S extends z.ZodType>(kind: string, shape: S) {
   }
 }
 
-/** The writes that make, change or remove a message, and keep its key in the index right. */
+/** The writes that create, update or delete a message and keep its index key in sync. */
 export function mailWrites(before: StoredMail | undefined, after: StoredMail | undefined): Op[] {
   const [from, to] = [before && outboxKey(before), after && outboxKey(after)]
   return [

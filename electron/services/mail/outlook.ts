@@ -11,12 +11,12 @@ export interface OutlookSources extends Uses<'connection' | 'replica' | 'clock' 
   queue: MailQueue
 }
 
-/** News leaves this share of the day's limit to the messages that somebody is waiting for. */
+/** The share of the daily limit that notifications leave for messages that someone is waiting for. */
 const keptFree = 0.04
-/** What a forecast allows for each message. */
+/** The time per message that a forecast assumes. */
 const paceMs = 2_000
 
-/** From when on the day's limit has room for one more piece of news. */
+/** The earliest time at which the daily limit allows another notification. */
 export function roomAtMs(takenMs: readonly number[], perDay: number | undefined): number {
   const oldestMs = perDay && takenMs.at(-Math.ceil(perDay * (1 - keptFree)))
   return oldestMs ? oldestMs + dayMs : 0
@@ -28,7 +28,10 @@ async function readStanding({ connection, replica, terminalId, queue }: OutlookS
   return { server: setup.server, stop, ...queued }
 }
 
-/** Why the venue's messages wait. A refusal counts only while one does. `isOnlyForNews`: tickets and codes still go out. */
+/**
+ * The reason why sending is paused. A server's rejection is reported only while a message is pending. `isOnlyForNews`
+ * means that tickets and codes are still sent.
+ */
 export async function readStop(
   sources: OutlookSources,
 ): Promise<(MailStop & { isOnlyForNews?: true }) | undefined> {
@@ -40,7 +43,7 @@ export async function readStop(
   return { cause: 'limit', tryAt: instantAt(atMs), isOnlyForNews: true }
 }
 
-/** `goesOutMs` is when the message went out or probably will, and `Infinity` if nobody can count on it. */
+/** `goesOutMs` is the actual or estimated sending time, or `Infinity` if the message is not expected to be sent. */
 export interface Outlook {
   message: StoredMail
   goesOutMs: number
@@ -57,7 +60,10 @@ export async function readOutlook(sources: OutlookSources, abouts: readonly stri
   })
 }
 
-/** Plays the queue through. A server that has reached its limit is taken to allow no more a day than it has taken. */
+/**
+ * Simulates sending the queue. If the server has reached its limit, the number it has accepted is assumed to be its daily
+ * limit.
+ */
 function forecast(standing: Awaited<ReturnType<typeof readStanding>>, nowMs: number): Map<string, number> {
   const { server, stop, waiting } = standing
   const expected = new Map<string, number>()

@@ -16,7 +16,7 @@ import { admin } from '../../tools/testing/printing-till'
 import { openSmallVenue } from '../../tools/testing/venue'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-it('leaves the mail password in one file of a venue that is raised, and in no journal, log or new backup', async () => {
+it('keeps the mail password in one file after a data format upgrade, and out of journals, logs and new backups', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-mail-password-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   const cluster = await workerCluster()

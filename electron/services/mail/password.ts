@@ -13,7 +13,7 @@ export interface PasswordOptions extends TerminalParts {
   secrets?: SecretStore | undefined
 }
 
-/** The mail server's password at this till. Its background job tells the other tills whether this one has it. */
+/** Stores the mail server's password on this till. Its background job publishes whether this till has the password. */
 export function keepPassword(options: PasswordOptions) {
   const { connection, replica, terminalId, secrets = fileSecrets } = options
   const file = keptIn(options.ownDir).mailPassword
@@ -24,7 +24,7 @@ export function keepPassword(options: PasswordOptions) {
     const keeper = kept.keptBy === 'system' ? secrets : fileSecrets
     return { server: kept.server, password: await keeper.open(kept.sealed) }
   }
-  // What another person or computer has sealed counts as never typed.
+  // A password encrypted by another user or computer is treated as not set.
   let own = open().catch(() => undefined)
 
   async function typedFor(server: MailServer | undefined): Promise<string | undefined> {
@@ -75,7 +75,7 @@ export function keepPassword(options: PasswordOptions) {
       await file.write(undefined)
       own = Promise.resolve(undefined)
     },
-    /** The server as this till can use it. Undefined if it lacks the password. */
+    /** The server settings with this till's password, or undefined if the till does not have it. */
     async unlock(server: Server | undefined): Promise<Server | undefined> {
       if (!server?.user) return server
       const mailPassword = server.mailPassword ?? (await typedFor(server))

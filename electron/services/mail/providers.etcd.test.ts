@@ -18,14 +18,14 @@ import { instantAt, pauseMs } from './store'
 const poll = <T>(read: () => T | Promise<T>) => expect.poll(read, { interval: 10 })
 const sent = { state: 'sent' }
 
-/** Lets a till do all that it would do now. */
+/** Lets a till finish all the work that is currently due. */
 async function settle({ mail, caughtUp }: { mail: MailService; caughtUp(): Promise<unknown> }) {
   await caughtUp()
   for (const backgroundJob of mail.backgroundJobs) await backgroundJob.look()
 }
 
 describe('a provider', () => {
-  it('stops every till with its limit, and gets the rest later: a code first, then the earliest performance', async () => {
+  it('pauses every till at its limit, and receives the rest later: a code first, then the earliest performance', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     provider.left = 2
@@ -55,14 +55,14 @@ describe('a provider', () => {
     expect(provider.taken.map(({ to }) => to.split('.')[0]).join(' ')).toBe('2 3 code 4 5 6')
   })
 
-  it('that refuses the sender for one letter still gets the others, and that one when all are sent again', async () => {
+  it('that rejects the sender for one email still receives the others, and the rejected one when all are resent', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     provider.refuses = line =>
       (line.includes('<odd') && '554 5.7.1 Access denied') || (line.includes('<full') && '552 5.2.2 Full')
     const till = await venue.startTill()
     await till.use(provider.settings)
-    // Saving the settings ends every stop, also one that a waiting letter has met meanwhile.
+    // Saving the settings lifts every pause, including one that a pending email has triggered in the meantime.
     const [odd, full, plain] = [await venue.queue('odd'), await venue.queue('full'), await venue.queue()]
     await settle(till)
     expect(await till.mail.stop()).toMatchObject({ cause: 'sender' })
@@ -77,7 +77,7 @@ describe('a provider', () => {
     expect(provider.taken).toHaveLength(3)
   })
 
-  it('gets an uncertain letter again only when the manager includes those', async () => {
+  it('receives an uncertain email again only if the manager includes uncertain emails', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     provider.refuses = line => {
@@ -93,7 +93,7 @@ describe('a provider', () => {
     await poll(letter.stored).toMatchObject(sent)
   })
 
-  it('gets plain domains, and a way to unsubscribe that is a link only with a public address', async () => {
+  it('receives plain domains, and an unsubscribe option that is a link only if there is a public address', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     const till = await venue.startTill({
@@ -131,14 +131,14 @@ describe('a provider', () => {
   })
 })
 
-describe('the password from level 5 on', () => {
+describe('the password from format version 5 onwards', () => {
   const keyring: SecretStore = {
     keptBy: async () => 'system',
     seal: async text => btoa(text),
     open: async text => atob(text),
   }
 
-  it('is only with the till where it was typed, and letters wait while that till is off', async () => {
+  it('is stored only on the till where it was entered, and emails wait while that till is off', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     const [office, foyer] = [await venue.startTill({ secrets: keyring }), await venue.startTill()]
@@ -154,7 +154,7 @@ describe('the password from level 5 on', () => {
     await expect(foyer.mail.test({ address: letter.address })).rejects.toMatchObject({
       code: 'MAIL_PASSWORD_NEEDED',
     })
-    // A slip at one till does not stop another.
+    // A typo at one till does not block another.
     await foyer.use(provider.settings, 'mistyped')
     await settle(foyer)
     expect(await foyer.mail.stop()).toMatchObject({ cause: 'sign-in' })
@@ -169,7 +169,7 @@ describe('the password from level 5 on', () => {
     expect([elsewhere.connections, (await again.mail.server({})).passwordAt]).toEqual([0, []])
   })
 
-  it('leaves an updated venue’s cluster and history, and stays with the till where it was saved', async () => {
+  it('is removed from an updated venue’s cluster and history, and kept on the till where it was saved', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
     const [foyer, earlier] = [await venue.startTill(), await venue.startTill()]
@@ -177,7 +177,7 @@ describe('the password from level 5 on', () => {
     for (const till of [foyer, earlier, earlier]) await till.mail.setPublicAddress(admin, { url: null })
     await settle(earlier)
     await earlier.close()
-    // Release 0.10.0 wrote no such file.
+    // Release 0.10.0 did not write this file.
     await rm(join(earlier.ownDir, 'mail-password.json'))
     const { modRevision } = (await venue.keys.get(keyspace.config.mail.key())) ?? expect.fail()
     const past = () => allUnder(venue.keys, 'config:', { revision: modRevision })
@@ -191,7 +191,7 @@ describe('the password from level 5 on', () => {
     venue.clock.pass(historyKeptMs)
     await settle(foyer)
     await expect(past()).rejects.toMatchObject({ reason: 'compacted' })
-    // With this mark, a new backup is saved without free pages.
+    // This marker makes new backups omit free database pages.
     expect(await venue.keys.get(keyspace.config.erased.key())).toBeDefined()
   })
 })

@@ -6,13 +6,13 @@ import { type VersionedMail, indexed, instantAt, keptMs, mailAbout } from './sto
 export const dayMs = 86_400_000
 
 export interface QueueState {
-  /** In the order in which they go out. */
+  /** In sending order. */
   waiting: VersionedMail[]
-  /** When the server took each message of the last 24 hours, the oldest first. */
+  /** When the server accepted each message in the last 24 hours, oldest first. */
   takenMs: number[]
 }
 
-/** Somebody is waiting for it, as for a code or for tickets. */
+/** Whether someone is waiting for the message, such as a code or tickets. */
 export const isAwaited = ({ value }: VersionedMail): boolean => value.neededBy === undefined
 
 export const lapsesMs = ({ value: { notAfter, queuedAt } }: VersionedMail): number =>
@@ -31,8 +31,8 @@ function entryOf(found: VersionedMail) {
 }
 
 /**
- * This till's copy of the messages that wait or have just gone out. The stored index orders them only by their next
- * try. After the first time, `read` asks the cluster only for what has changed.
+ * This till's cache of pending and recently sent messages. The stored index only sorts them by next attempt. After the
+ * first call, `read` fetches only the changes from the cluster.
  */
 export function followQueue({ connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>) {
   const inTurn = bulkhead(1, Number.MAX_SAFE_INTEGER)
@@ -85,12 +85,12 @@ export function followQueue({ connection, replica, clock }: Uses<'connection' | 
           throw error
         }),
       ),
-    /** This till has changed a message, or found it changed, and its watch may not have said so yet. */
+    /** Marks a message as stale when this till has changed it or found it changed, since the watch may lag behind. */
     outdate: ({ value }: VersionedMail) => void changed.add(value.about),
     close,
   }
 }
 export type MailQueue = ReturnType<typeof followQueue>
 
-/** Every till must find the same order, because the telephone list goes by it. */
+/** Every till must sort the same way, because the call list depends on this order. */
 const byKey = ({ value: a }: VersionedMail, { value: b }: VersionedMail) => (a.about + a.mailId < b.about + b.mailId ? -1 : 1)

@@ -9,16 +9,19 @@ import { reachable } from '../customers'
 import type { MailRecipient } from './outbox'
 
 export interface Addressee extends MailRecipient {
-  /** Absent where the person has no usable address. */
+  /** Undefined if the person has no usable address. */
   address: string | undefined
   name: string | undefined
 }
 
-/** The unconfirmed address of a customer whom this seller, a shop, has signed up. The shop's own orders need no code. */
+/**
+ * The unconfirmed address of a customer who was registered by this seller (a shop). The shop's own orders need no
+ * confirmation code.
+ */
 export const addressFromShop = (person: User | undefined, seller: string | undefined): string | undefined =>
   person?.unconfirmed?.by === seller ? person?.unconfirmed?.email : undefined
 
-/** Who reads a message, as the venue knows them now. */
+/** Looks up the current details of a message's recipient. */
 export async function readerOf(
   { connection, replica }: Uses<'connection' | 'replica'>,
   {
@@ -36,7 +39,7 @@ export async function readerOf(
     username,
     address: mailAddress.safeParse(known ?? addressFromShop(person, shop)).data,
     shop: known ? undefined : shop,
-    // Anybody may have typed the name of an unconfirmed account, and anybody may read another address.
+    // Anyone could have entered the name on an unconfirmed account, and a different address could belong to anyone.
     name: isNameless || isElsewhere || person?.unconfirmed ? undefined : person?.name,
     language:
       knownLanguage(person?.language) ??
@@ -46,7 +49,7 @@ export async function readerOf(
   }
 }
 
-/** The person behind a username, also after a merge. Nobody once they are erased. */
+/** Resolves a username to a person, following merges. Undefined if they have been erased. */
 async function personAt(connection: Connection, username: string, links = 0): Promise<User | undefined> {
   const kv = await connection.get(keyspace.user.key(username))
   const decoded = kv && keyspace.user.decode(kv.value)

@@ -19,16 +19,16 @@ type OrderMailDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock
 interface OrderMailRequest {
   order: Order
   mailId: string
-  /** Somebody has typed it. */
+  /** A manually entered address. */
   address?: string | undefined
 }
 
-/** So many messages and their audit records fit into one transaction. */
+/** This many messages and their audit records fit in one transaction. */
 const perStep = 50
 
 /**
- * Queues an order's documents, or a reservation's confirmation with its collect code, and writes an audit record. Any
- * service may call it. The same `operationId` queues nothing a second time.
+ * Queues an order's documents, or a reservation's confirmation with its collection code, and writes an audit record. Any
+ * service may call it. Idempotent for a given `operationId`.
  * @throws Refusal `NOT_FOUND`, `ORDER_IS`, `NO_MAIL_ADDRESS`
  */
 export async function sendOrder(
@@ -44,8 +44,8 @@ export async function sendOrder(
 }
 
 /**
- * Does the same for many orders, in few steps. A `mailId` is queued only once, for as long as its message is kept.
- * @returns the ids of the orders that get none, for lack of an address or of documents
+ * Like `sendOrder`, for many orders in batches. A `mailId` is queued only once for as long as its message is retained.
+ * @returns the ids of the orders skipped because they have no address or no documents
  */
 export async function sendOrders(options: OrderMailDependencies, by: Actor, all: readonly OrderMailRequest[]): Promise<Set<string>> {
   const unwritten = new Set<string>()
@@ -54,7 +54,7 @@ export async function sendOrders(options: OrderMailDependencies, by: Actor, all:
       if (!isRefusal(error, 'NO_MAIL_ADDRESS') && !isRefusal(error, 'ORDER_IS')) throw error
       unwritten.add(wanted.order.orderId)
     })
-  // All are made before the first is queued, because sending would slow the making.
+  // Build all messages before queueing any, because sending would slow down the build.
   const messages: OrderMailMessage[] = []
   for (let from = 0; from < all.length; from += perStep)
     for (const message of await Promise.all(all.slice(from, from + perStep).map(orNone)))
@@ -77,7 +77,7 @@ async function queueTogether(options: OrderMailDependencies, messages: readonly 
 
 type OrderMailMessage = NonNullable<Awaited<ReturnType<typeof messageFor>>>
 
-/** Undefined if this message was queued before, or another is on its way to the same address. */
+/** Undefined if this message was already queued, or another is on its way to the same address. */
 async function messageFor(options: OrderMailDependencies, by: Actor, { order, mailId, address: typed }: OrderMailRequest) {
   const { connection, clock, replica } = options
   const terminalId = hostOf(replica.state, options.terminalId)
@@ -104,7 +104,7 @@ async function messageFor(options: OrderMailDependencies, by: Actor, { order, ma
     key,
     entry,
     op: orderMail.queue({ ...message, shop: reader.shop, data: { orderId, number } }),
-    /** The new message deals with those that did not arrive. */
+    /** The new message resolves earlier ones that were not delivered. */
     async settleEarlier() {
       for (const one of earlier.filter(settled)) await changeMail(connection, mailKey(one), settled)
     },

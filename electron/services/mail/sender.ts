@@ -15,17 +15,17 @@ import { openSmtp } from './smtp'
 import { blamed, canSignIn, restMs, stopsAt } from './stops'
 import { ended, type VersionedMail, keptMs, onShelf, readMail, replaceMail } from './store'
 
-/** How long a message is left to the till that queued it: only that till can attach the original of its receipt. */
+/** How long a message is reserved for the till that queued it, because only that till can attach the original receipt. */
 const firstTurnMs = 20_000
-/** How long a till that closes waits for a message that is on its way. */
+/** How long a till waits for an in-flight message when shutting down. */
 const farewellMs = 3_000
 const longestSleepMs = 6 * 3_600_000
 
 type MailSenderOptions = Omit<Courier, 'signal' | 'smtp'> & { queue: MailQueue; password: Password }
 
 /**
- * Does what is due in the outbox, one message at a time. It wakes when a message or a setting changes, and
- * when the next message is due.
+ * Processes due messages in the outbox, one at a time. Wakes when a message or a setting changes, and when the next
+ * message is due.
  */
 export function keepSending(options: MailSenderOptions, onSent: () => void) {
   const { connection, replica, clock, terminalId, writers, queue, password } = options
@@ -34,10 +34,10 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
   let isClosing = false
   let onItsWay: Promise<unknown> | undefined
 
-  /** What cannot be undone goes by the slowest clock, so that one wrong clock drops nothing early. */
+  /** Irreversible steps use the slowest till's clock, so that one wrong clock cannot drop messages early. */
   const aheadMs = () => clock.now() - slowestClockMs(replica.state.presences, clock.now())
 
-  /** Calls `act` for each message that has been due for `afterMs`. @returns when the shelf next needs a look */
+  /** Calls `act` for each message that has been due for `afterMs`. @returns when to check `shelf` again */
   async function each(shelf: MailFolder, afterMs: number, act: (found: VersionedMail) => Promise<void>): Promise<number> {
     for await (const { key, dueMs } of onShelf(connection, shelf)) {
       if (dueMs + afterMs > clock.now()) return dueMs + afterMs
@@ -55,12 +55,16 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     void (await replaceMail(connection, found, await afterItsTime(options, found.value)))
   const doubt = becomes(message => ended(message, 'uncertain', clock.now(), { cause: 'cut-off' }))
 
-  /** From when on this till may try a message. @param roomMs from when on the day's limit has room for news */
+  /**
+   * The earliest time at which this till may try to send a message. @param roomMs when the daily limit next allows a
+   * notification
+   */
   function turnAtMs(found: VersionedMail, setup: MailSetup, roomMs: number): number {
     const { kind, tries, queuedAt, dueAt = queuedAt, terminalId: first = terminalId } = found.value
-    // A kind of a later release is left to the tills of that release.
+    // Leave message kinds from a later release to the tills running that release.
     if (!writers.some(writer => writer.kind === kind)) return Number.POSITIVE_INFINITY
-    // Whoever is waiting gets one try during a stop, but wrong passwords could lock the account.
+    // A message that someone is waiting for gets one attempt during a pause, except after a wrong password, which could
+    // lock the account.
     const stops = stopsAt(setup.mailing, terminalId).filter(
       ({ cause, at }) => !(isAwaited(found) && tries === 0 && queuedAt > at) || blamed[cause] === 'password',
     )
@@ -74,11 +78,11 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     )
   }
 
-  /** Sends or drops the first message whose turn it is. @returns when to look again; undefined for at once */
+  /** Sends or drops the next due message. @returns when to check again, or undefined to check immediately */
   async function sendNext(): Promise<number | undefined> {
     if (!(await password.unlock(settingOf(replica.state, 'mail'))))
       return each('waiting', keptMs + aheadMs(), drop)
-    // In this order: a message that another till has just put back comes with that till's stop.
+    // Read the queue first, so that a message just requeued by another till is seen together with that till's pause.
     const { waiting, takenMs } = await queue.read()
     if (waiting.length === 0) return Number.POSITIVE_INFINITY
     const setup = await readSetup(connection)
@@ -99,7 +103,7 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
   }
 
   async function send(setup: MailSetup, server: Server, found: VersionedMail): Promise<void> {
-    // The cluster may have been restored since this round began. `deliver` leaves a message that has changed.
+    // The cluster may have been restored since this round began. `deliver` skips a message that has changed.
     await doubtRestored(options)
     if (isClosing) return
     const delivery = deliver(courier, setup, server, found).finally(() => {

@@ -20,7 +20,7 @@ import { keepSending } from './sender'
 import { serverSettings } from './settings'
 import { changeMail, ended, readMail, settled } from './store'
 
-/** Sends what services have put into the outbox, and says what has become of it. */
+/** Sends the messages that services put in the outbox, and reports their status. */
 export interface MailService
   extends Service<
     'mail',
@@ -28,22 +28,22 @@ export interface MailService
   > {
   ofOrder(input: { orderId: string }, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
   outbox(input: unknown, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
-  /** Teaches the till to write a kind of message that another service queues. */
+  /** Registers the writer for a kind of message that another service queues. */
   addWriter(writer: MailTemplate): void
-  /** Calls `stop` with a letter's token when its reader has unsubscribed by email. Anybody can send any token. */
+  /** Calls `stop` with an email's token when its recipient unsubscribes by email. The token is untrusted: anyone can send one. */
   onUnsubscribe(stop: (token: string) => Promise<void>): void
-  /** Why the venue's messages wait, if they do. */
+  /** The reason why sending is paused, if it is. */
   stop(): Promise<MailStop | undefined>
-  /** The messages of these orders and users, each with the time at which it goes out. */
+  /** The messages for these orders and users, each with its sending time. */
   outlook(abouts: readonly string[]): Promise<Outlook[]>
-  /** Looking after the password, reading the mailbox, and sending. */
+  /** The jobs that manage the password, read the mailbox and send messages. */
   readonly backgroundJobs: readonly BackgroundJob[]
 }
 
 export interface MailOptions extends PasswordOptions, OrderSources {
-  /** Aborts when the till ends. */
+  /** Aborts when the till shuts down. */
   signal: AbortSignal
-  /** How long a server may be silent. */
+  /** Inactivity timeout for the server. */
   silenceMs?: number | undefined
 }
 

@@ -19,7 +19,7 @@ import { endStops } from './stops'
 
 const { mail: setting, publicAddress, level } = keyspace.config
 
-/** The venue's server: reading, changing and trying its setting. No answer has the password. */
+/** Reads, changes and tests the venue's mail server settings. The password is never returned. */
 export function serverSettings(
   options: TerminalParts & { silenceMs: number; signal: AbortSignal; password: Password },
   mailbox: Pick<ReturnType<typeof watchMailbox>, 'readNow'>,
@@ -31,7 +31,7 @@ export function serverSettings(
       const { server, mailing } = await readSetup(connection)
       const address = await connection.get(publicAddress.key())
       return {
-        // The schema leaves out all fields that it does not name.
+        // The schema strips unknown fields.
         server: mailServer.safeParse(server).data ?? null,
         passwordAt: server?.user && !server.mailPassword ? mailing.passwordAt : undefined,
         publicAddress: address && publicAddress.read(address).url,
@@ -40,7 +40,7 @@ export function serverSettings(
 
     async setServer(by, { operationId, server, password: typed }) {
       if (server?.user) await raiseFor(options, by, formatVersions.changes)
-      // A password that the tills have shared until now must leave the history too, before its setting is replaced.
+      // Before replacing the setting, make sure that a previously shared password is also removed from the history.
       await password.look()
       await editRecord(
         options,

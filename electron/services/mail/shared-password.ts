@@ -10,10 +10,10 @@ import { changeMailing, putMailing, readSetup } from './mailing'
 
 const { audit, ledger: sequences, config } = keyspace
 
-/** The running tills' watches get this long before the history goes. */
+/** How long running tills' watches have to catch up before the history is compacted. */
 export const historyKeptMs = 60_000
 
-/** Whether this till wrote that revision. Its audit trail then has a record of the same revision, found by halving. */
+/** Whether this till wrote the given revision. If so, a binary search finds a record with that revision in its audit trail. */
 export async function wasSavedHere(
   { connection, terminalId }: Uses<'connection' | 'terminalId'>,
   revision: number,
@@ -31,9 +31,9 @@ export async function wasSavedHere(
 }
 
 /**
- * Below level 5, all tills share the password through the cluster. This takes it out of a venue that was raised: first
- * out of the setting and new backups, and then out of the history. Any till may do either step.
- * @returns the pause before the next step
+ * Below format version 5, all tills share the password through the cluster. After an upgrade, this removes it in two
+ * steps: from the setting and new backups, then from the history. Any till may perform either step.
+ * @returns the delay before the next step
  */
 export async function removeSharedPassword({
   connection,

@@ -31,13 +31,13 @@ it.each([
   ['RCPT', '550 <limit@example.test> is unknown', 'bounced', 'recipient'],
   ['.', '552 Message size exceeds the limit', 'bounced', 'content'],
   ['.', '554 5.7.1 Rejected as spam', 'bounced', 'content'],
-])('takes the answer to %s, “%s”, as %s: %s', async (command, answer, state, cause) => {
+])('classifies the reply to %s, “%s”, as %s: %s', async (command, answer, state, cause) => {
   using provider = await startProvider()
   provider.refuses = line => line.startsWith(command) && answer
   expect(await senderTo(provider.settings)()).toEqual({ state, problem: { cause, answer } })
 })
 
-it('keeps its connection past a wrong address, and opens another only when the server wants it', async () => {
+it('keeps its connection after a bad address, and reconnects only when the server requires it', async () => {
   using provider = await startProvider()
   provider.perConnection = 4
   provider.refuses = line => line.includes('nobody') && '550 5.1.1 Unknown'

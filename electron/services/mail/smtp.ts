@@ -4,7 +4,7 @@ import type SmtpConnection from 'nodemailer/lib/smtp-connection'
 import type { MailProblem } from '#shared/mail/mail'
 import { type SmtpError, problemOf, type Server, trustOf } from './failures'
 
-/** `waiting`: the server certainly has not taken the message, and may take it later. */
+/** `waiting` means that the server has definitely not accepted the message, but may do so later. */
 export type SmtpOutcome =
   | { state: 'sent'; problem?: undefined }
   | { state: 'waiting' | 'bounced' | 'uncertain'; problem: MailProblem }
@@ -13,22 +13,22 @@ interface Handover {
   address: string
   /** Called once the server has accepted the address. */
   content(): Promise<Buffer>
-  /** Called before the dot that ends the message. If it throws, the dot is never sent, and the server drops the rest. */
+  /** Called before the terminating dot. If it throws, the dot is never sent and the server discards the message. */
   beforeEnd?(): Promise<void>
-  /** How long the server may be silent. */
+  /** Inactivity timeout for the server. */
   silenceMs: number
   signal: AbortSignal
 }
 
-/** Ends the talk with a server that is never silent for long, but never comes to an end either. */
+/** Overall timeout, in inactivity timeouts, for a server that keeps responding but never finishes. */
 const silencesAtMost = 4
 
 /** How long a connection stays open for the next message. */
 const lingerMs = 5_000
 
-/** Hands messages to a server, one at a time and over one connection. */
+/** Sends messages to a server one at a time over a single connection. */
 export interface Smtp {
-  /** @throws what `content` or `beforeEnd` throws; the message has not gone out then */
+  /** @throws any error from `content` or `beforeEnd`, in which case the message has not been sent */
   handOver(server: Server, handover: Handover): Promise<SmtpOutcome>
   close(): void
 }
@@ -53,7 +53,7 @@ export function openSmtp(): Smtp {
     if (outcome.state === 'sent' || outcome.state === 'bounced')
       idle = { smtp, server, timer: setTimeout(close, lingerMs).unref() }
     else smtp.close()
-    // A server may hang up between two messages, or take only so many over one connection.
+    // A server may disconnect between messages, or limit the number of messages per connection.
     const isWornOut =
       used && reached === 'envelope' && outcome.state === 'waiting' && outcome.problem.cause !== 'later'
     return isWornOut ? handOver(server, handover) : outcome
@@ -75,12 +75,12 @@ async function connectionTo(server: Server, silenceMs: number): Promise<SmtpConn
     greetingTimeout: silenceMs,
     socketTimeout: silenceMs,
   })
-  // The next message finds out that an idle connection has failed.
+  // A failed idle connection is detected when the next message is sent.
   smtp.on('error', () => {})
   return smtp
 }
 
-/** Sends one message, and says how far it came. */
+/** Sends one message and reports the stage it reached. */
 async function talk(smtp: SmtpConnection, server: Server, handover: Handover, isSignedIn: boolean) {
   const { address, silenceMs, signal } = handover
   let reached = 'envelope' as 'envelope' | 'content' | 'end'

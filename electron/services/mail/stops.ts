@@ -6,10 +6,10 @@ import { instantAt, pauseMs } from './store'
 
 type MailStopDependencies = Uses<'connection' | 'clock' | 'terminalId'>
 
-/** How long a till tries no other message after the server or the cluster could not be reached. */
+/** How long a till pauses sending after finding the server or the cluster unreachable. */
 export const restMs = 30_000
 
-/** What is to blame for a failure that would meet the next message too. */
+/** The source of each failure that would also affect the next message. */
 export const blamed: Partial<Record<MailCause, 'account' | 'password' | 'way'>> = {
   limit: 'account',
   sender: 'account',
@@ -27,9 +27,9 @@ export const stopsAt = ({ stops }: StoredMailing, terminalId: string) =>
   [stops.house, stops[terminalId]].filter(stop => stop !== undefined)
 
 /**
- * Stops the queue after a failure, unless the setting has changed since `tried`. A till's own password or network stops
- * only that till.
- * @returns for how long
+ * Pauses the queue after a failure, unless the setting has changed since `tried`. A problem with one till's password or
+ * network pauses only that till.
+ * @returns the length of the pause
  */
 export async function stopSending(
   { connection, clock, terminalId }: MailStopDependencies,
@@ -51,7 +51,7 @@ export async function stopSending(
   return forMs
 }
 
-/** The server has taken a message from this till. */
+/** Ends the pause once the server has accepted a message from this till. */
 export const endStops = ({ connection, terminalId }: MailStopDependencies): Promise<void> =>
   changeMailing(connection, ({ mailing }) => {
     const { house: _house, [terminalId]: _own, ...stops } = mailing.stops
@@ -61,7 +61,7 @@ export const endStops = ({ connection, terminalId }: MailStopDependencies): Prom
 export const canSignIn = ({ server, mailing }: MailSetup, terminalId: string): boolean =>
   !server?.user || server.mailPassword !== undefined || mailing.passwordAt.includes(terminalId)
 
-/** Why none of the running tills sends, if none does. */
+/** The reason why no running till can send, or undefined if one can. */
 export function stopOfVenue(setup: MailSetup, running: readonly string[]): MailStop | undefined {
   const { server, mailing } = setup
   if (!server) return undefined

@@ -9,10 +9,10 @@ import { mailWrites } from './outbox'
 
 export type VersionedMail = Versioned<StoredMail>
 
-/** A message waits this long at most, and keeps its address this long after it has ended. */
+/** The longest a message may stay pending, and how long its address is retained afterwards. */
 export const keptMs = 30 * 86_400_000
 
-/** The pause after so many tries: a minute, doubled each time, up to an hour. */
+/** Exponential backoff: one minute, doubling with each attempt, up to an hour. */
 export const pauseMs = (tries: number): number => Math.min(2 ** (tries - 1), 60) * 60_000
 
 export const instantAt = (ms: number): string => new Date(ms).toISOString()
@@ -27,7 +27,7 @@ export function foundIn(kv: KeyValue | undefined): VersionedMail | undefined {
 
 export const readMail = async (connection: Connection, key: string) => foundIn(await connection.get(key))
 
-/** The messages of orders or users. */
+/** The messages about the given orders or users. */
 export async function mailAbout(connection: Connection, about: string | readonly string[]): Promise<VersionedMail[]> {
   const reads = [about].flat().map(one => getPrefix(keyspace.mail.prefix(one)))
   const all: VersionedMail[] = []
@@ -38,21 +38,21 @@ export async function mailAbout(connection: Connection, about: string | readonly
   return all
 }
 
-/** The message that a key of the index stands for. */
+/** The message that an index key refers to. */
 export function indexed({ key }: KeyValue): { key: string; about: string; dueMs: number } {
   const [, dueAt = '', about = '', mailId = ''] = keyspace.outbox.parts(key) ?? []
   return { key: mailKey({ about, mailId }), about, dueMs: Date.parse(dueAt) }
 }
 
-/** The messages on a shelf, in the order in which they are due. */
+/** The messages in one `Shelf` of the index, ordered by due time. */
 export async function* onShelf(connection: Connection, shelf: MailFolder) {
   for await (const { kvs } of connection.pages(keyspace.outbox.prefix(shelf), { pageSize: 50 }))
     yield* kvs.map(indexed)
 }
 
 /**
- * Replaces or removes a message, unless somebody has changed it since it was found.
- * @returns the revision that did so
+ * Replaces or removes a message, unless it has changed since it was read.
+ * @returns the revision of the write
  */
 export async function replaceMail(
   connection: Connection,
@@ -67,8 +67,8 @@ export async function replaceMail(
 }
 
 /**
- * Changes a message as it stands now, if there is one.
- * @param change returns undefined to leave it
+ * Updates the current version of a message, if it exists.
+ * @param change returns undefined to leave the message unchanged
  * @throws Refusal `EDITED_MEANWHILE`
  */
 export async function changeMail(
@@ -84,7 +84,10 @@ export async function changeMail(
   throw new Refusal('EDITED_MEANWHILE', { what: key })
 }
 
-/** The message in a state that no till changes by itself. It is due when it is to be forgotten. */
+/**
+ * Returns the message in a final state, which no till changes automatically. Its due time becomes the end of its
+ * retention period.
+ */
 export const ended = (
   message: StoredMail,
   state: Exclude<MailState, 'waiting' | 'sending'>,
@@ -99,7 +102,7 @@ export const ended = (
   dueAt: instantAt(nowMs + keptMs),
 })
 
-/** The message as it waits for its next try. */
+/** Returns the message scheduled for its next attempt. */
 export const waiting = (
   message: StoredMail,
   nowMs: number,
@@ -114,15 +117,15 @@ export const waiting = (
   dueAt: instantAt(nowMs + pauseMs),
 })
 
-/** The message after somebody has dealt with its problem; undefined if it has none that is open. */
+/** Returns the message marked as resolved, or undefined if it has no unresolved problem. */
 export const settled = (message: StoredMail): StoredMail | undefined =>
   (message.state === 'uncertain' || message.state === 'bounced') && !message.isSettled
     ? { ...message, isSettled: true }
     : undefined
 
-/** What stays of an old message: an order still shows when it went out, but not where. Any other goes. */
+/** Strips an old message: its order still shows when it was sent, but not the address. Messages without an order are deleted. */
 export function forgotten({ address: _address, dueAt: _dueAt, ...kept }: StoredMail): StoredMail | undefined {
   if (kept.about === kept.username) return undefined
-  // A server's answer often repeats the address.
+  // The server's response often contains the address.
   return { ...kept, problem: kept.problem && { cause: kept.problem.cause } }
 }

@@ -2,7 +2,7 @@ import { stagesAmong } from '#shared/halls/venue'
 import type { MoveDrawing } from '#shared/moves/contract'
 import type { Survey } from './survey'
 
-/** The new plan with its taken seats, and the seats of the old plan that vanish. */
+/** The new plan with its occupied seats, and the seats removed from the old plan. */
 export function drawingOf({ before, after, target, room }: Survey): MoveDrawing {
   const taken = new Map(after.seating.areas.map(({ areaId }) => [areaId, [] as number[]]))
   for (const seat of after.seating.seats()) if (!room.isFree(seat)) taken.get(seat.areaId)?.push(seat.slot)

@@ -4,7 +4,7 @@ import { keyspace } from '../../data/keyspace'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'
 
-/** A survey in numbers and names, for the manager. */
+/** Summarises a survey as counts and names for the manager. */
 export function effectsOf(survey: Survey): MoveEffects {
   const { before, after, concerned, fateOf } = survey
   const old = [...before.seating.seats()]
@@ -23,8 +23,8 @@ export function effectsOf(survey: Survey): MoveEffects {
 }
 
 /**
- * A move never takes a place out of a basket: its customer may have handed over the money, or a card may be charged
- * for an exchange. It waits until the basket is sold or let go.
+ * A move never takes a place out of a basket, because the customer may already have paid, or a card may be being charged
+ * for an exchange. The move waits until the basket is sold or released.
  */
 export function obstaclesTo({ before, target, standing, concerned }: Survey): MoveObstacle[] {
   const tills = concerned.flatMap(({ claim }) => (claim?.state === 'hold' ? [claim.terminalId] : []))

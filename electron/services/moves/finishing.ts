@@ -10,9 +10,12 @@ import type { TerminalParts } from '../../terminal/uses'
 import { fitTogether, type MoveLimits, type OrderMove, orderMoves } from './order-steps'
 import { type Claimed, ownerOf, type PerformanceToMove, readOwners, readPerformance } from './reading'
 
-/** Completes the moves that had too many orders for one transaction: this terminal's, and those of one that is gone. */
+/**
+ * Completes moves that had too many orders for one transaction, whether started by this terminal or by one that is no
+ * longer running.
+ */
 export interface Finishing extends BackgroundJob {
-  /** Moves the parties that are left, and closes the event's move. What it cannot do now, a later `look` does. */
+  /** Moves the remaining parties and closes the event's move. Anything that cannot be done now is left to a later `look`. */
   finish(eventId: string): Promise<void>
 }
 
@@ -31,7 +34,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
     }
   }
 
-  /** A `look` may find the move that a manager is waiting for. Both then share one run, and do not race. */
+  /** A `look` may pick up a move that a manager is waiting for. They share one run to avoid a race. */
   const running = new Map<string, Promise<void>>()
 
   function finish(eventId: string): Promise<void> {
@@ -67,8 +70,8 @@ export function createFinishing(options: FinishingOptions): Finishing {
 }
 
 /**
- * Moves the orders that are left, or closes the move if there are none. What is left follows from the claims alone, so
- * any terminal can go on, and a ticket that was refunded or swapped meanwhile is taken as it is now.
+ * Moves the remaining orders, or closes the move if there are none. The remaining work is derived from the claims alone,
+ * so any terminal can resume it, and tickets refunded or swapped in the meantime are handled in their current state.
  * @returns whether anything was written
  */
 async function goOn(options: FinishingOptions, performance: PerformanceToMove, move: EventMove): Promise<boolean> {
@@ -96,14 +99,17 @@ async function goOn(options: FinishingOptions, performance: PerformanceToMove, m
   return succeeded
 }
 
-/** The seat that a kept block waits for, unless it was given back. Whoever took it after the move may keep it. */
+/**
+ * The old seat whose customer this block is reserved for, unless the ticket was refunded. A customer who bought that seat
+ * after the move keeps it.
+ */
 function guestFor({ claims }: PerformanceToMove, block: Claimed): [string, Slot][] {
   const left = seatLeftFor(block.claim)
   const old = left && claims.get(slotKey(left))
   return old && ownerOf(old) && old.kv.createRevision < block.kv.modRevision ? [[slotKey(old), block]] : []
 }
 
-/** Stops at the first transaction that somebody else was faster than. */
+/** Stops at the first transaction that loses a race. */
 async function moveOrders(
   { auditLog, ordersAtOnce }: FinishingOptions,
   { kv }: PerformanceToMove,

@@ -8,7 +8,7 @@ import { type PerformanceToMove, type MoveReadDependencies, readOwners } from '.
 
 export type BuyerLookup = Pick<Customers, 'named'>
 
-/** Returns a function that says whose each of these orders is. */
+/** Returns a function that looks up the owner of each of these orders. */
 export async function ownersOf(
   buyers: BuyerLookup,
   orders: readonly Order[],
@@ -22,7 +22,7 @@ export async function ownersOf(
   }
 }
 
-/** Everybody who has a ticket for the performance that a move changed, by the number of their order. */
+/** All customers whose tickets for the performance were changed by a move, sorted by order number. */
 export async function movedGuests(
   options: MoveReadDependencies & { buyers: BuyerLookup },
   performance: PerformanceToMove,
@@ -37,13 +37,13 @@ export async function movedGuests(
     .flatMap(order => {
       const tickets = movedTickets(order, event.eventId)
       const last = order.moves?.findLast(({ eventId }) => eventId === event.eventId)
-      // A ticket that is printed on its own ends the need for this id, so the id also counts what is left.
+      // Printing a ticket on its own makes this id obsolete, so the id includes the number of tickets left to print.
       const printId = `${last?.operationId}.${tickets.filter(({ isOwed }) => isOwed).length}`
       return tickets.length > 0 ? [{ owner: ownerOf(order), printId, tickets }] : []
     })
 }
 
-/** Leaves out a ticket that was moved back to where its paper says. */
+/** Omits tickets that were moved back to the seat printed on them. */
 function movedTickets(order: Order, eventId: string): MovedCustomers['tickets'] {
   return keptLines(order).flatMap(line => {
     const moves = line.eventId === eventId ? movesOf(order, line) : []

@@ -48,7 +48,7 @@ describe('a sale that the cluster has lost', () => {
     return { ...opened, lostId, report, bringBack }
   }
 
-  it('keeps its seat from vanishing until it is brought back', async () => {
+  it('prevents its seat from being removed until it is recovered', async () => {
     const { move, report, bringBack, lostId } = await lose()
     await report()
     expect(await refusedWith('NOT_MOVED', move())).toMatchObject({ kind: 'missing-sale' })
@@ -57,14 +57,14 @@ describe('a sale that the cluster has lost', () => {
     expect(await slotsOf(lostId)).toEqual([10])
   })
 
-  it('is not brought back onto a seat that has vanished since', async () => {
+  it('is not recovered onto a seat that has since been removed', async () => {
     const { move, report, bringBack } = await lose()
     await move()
     await report()
     expect(await refusedWith('NOT_BROUGHT_BACK', bringBack())).toMatchObject({ why: 'event' })
   })
 
-  it('is brought back at its price onto a seat that has another zone, label and door since', async () => {
+  it('is recovered at its original price onto a seat whose zone, label and door have since changed', async () => {
     const { move, report, bringBack, lostId } = await lose(
       grid(only({ 's1-1-1': { zone: 'b', label: '1a', door: '7' } })),
     )

@@ -21,10 +21,10 @@ import { refusedWith } from '../../tools/testing/refused'
 
 const { venue, open, orderOf, slotsOf, claims } = movingVenue()
 
-describe('while a performance moves', () => {
+describe('while a performance is being moved', () => {
   const pit = grid(withoutRows(1))
 
-  it('a seat in a basket makes it wait, also if it is taken at the last moment', async () => {
+  it('a seat in a basket blocks the move, even if it is added at the last moment', async () => {
     const { cashier, move, meddling } = await open(pit)
     let basketId = ''
     meddling.push(async send => {
@@ -37,7 +37,7 @@ describe('while a performance moves', () => {
     await move()
   })
 
-  it('a customer whose card is being charged moves too, and pays for the new seat', async () => {
+  it('a customer whose card is being charged is moved too, and pays for the new seat', async () => {
     const { till, cashier, move } = await open(pit)
     const { selling, seller } = cashier
     const sale = await hold(cashier, 0)
@@ -55,7 +55,7 @@ describe('while a performance moves', () => {
     expect((await till.moves.guests({ eventId })).guests).toMatchObject([{ tickets: [{ isOwed: false }] }])
   })
 
-  it('an exchange that was begun before gives up the new seat', async () => {
+  it('an exchange that started earlier releases the new seat', async () => {
     const { cashier, move } = await open(pit)
     const orderId = await sell(cashier, 0)
     const { basketId } = await hold(cashier, 39)
@@ -65,7 +65,7 @@ describe('while a performance moves', () => {
     expect(await claims()).toEqual({ 39: 'sale' })
   })
 
-  it('a ticket that is refunded at the last moment does not come back', async () => {
+  it('a ticket refunded at the last moment is not reinstated', async () => {
     const { cashier, move, meddling } = await open(pit)
     const orderId = await sell(cashier, 0)
     meddling.push(send => refund(cashier, orderId, 0).then(send))
@@ -85,7 +85,7 @@ describe('while a performance moves', () => {
     expect(Object.keys(await claims())).toHaveLength(2)
   })
 
-  it('a second manager is told that it has happened, and a retry after a lost answer moves nobody again', async () => {
+  it('a second manager is told that the move is done, and a retry after a lost response moves no one twice', async () => {
     const { till, cashier, proposed, meddling } = await open(pit)
     const orderId = await sell(cashier, 0)
     const [first, second] = [await proposed(), await proposed()]
@@ -98,7 +98,7 @@ describe('while a performance moves', () => {
     expect((await orderOf(orderId)).steps).toHaveLength(1)
   })
 
-  it('a till that dies half way leaves the rest to another, whatever happens to the orders meanwhile', async () => {
+  it('another till takes over if one crashes halfway, however the orders change in the meantime', async () => {
     const after = grid(seat => (rowOf(seat) <= 9 ? null : rowOf(seat) === 20 ? { door: '2' } : undefined), 20)
     const { till, cashier, move, meddling } = await open(after, grid(undefined, 20))
     cashier.moves.finishing.close()
@@ -133,7 +133,7 @@ describe('while a performance moves', () => {
   })
 })
 
-it('every till counts the guests who still sit in a section that is gone', async () => {
+it('every till counts the customers still seated in a removed section', async () => {
   const both = gridPlan({ sections: 2, rows: 1, seats: 10 })
   const second = { ...both, sections: both.sections.slice(1) }
   const { cashier, move, meddling } = await open(second, both, { ordersAtOnce: 1 })

@@ -15,16 +15,16 @@ import { ownerOf } from './reading'
 import type { Survey } from './survey'
 import { noNewClaims } from './untouched'
 
-/** A guest leaves the seat `from` for `to`. */
+/** A customer moves from the seat `from` to the seat `to`. */
 export interface NewSeat {
   from: Slot
   to: EventSeat
 }
 
 /**
- * The transaction that puts a performance on its new plan. It moves the orders too, if they fit. Otherwise it keeps
- * their new seats for them, and leaves the move open.
- * @throws Refusal `NOT_MOVED` if it is too large even so; `UPDATE_NEEDED`
+ * The transaction that switches a performance to its new plan. It also moves the orders if they fit. Otherwise it
+ * reserves their new seats and leaves the move open.
+ * @throws Refusal `NOT_MOVED` if it is still too large; `UPDATE_NEEDED`
  */
 export function moveStep(
   options: Uses<'terminalId' | 'clock'> & MoveLimits,
@@ -85,7 +85,7 @@ export function moveStep(
   return stepWith(false, success, [])
 }
 
-/** The block is of the kind `withdrawn`, which no release lets a cashier lift. */
+/** Uses a `withdrawn` block, which cashiers cannot lift in any release. */
 function keep(by: Actor, eventId: string, { from, to }: NewSeat): Op {
   const block = { state: 'block', kind: 'withdrawn', reason: '', by: by.username } as const
   return put(
@@ -95,8 +95,8 @@ function keep(by: Actor, eventId: string, { from, to }: NewSeat): Op {
 }
 
 /**
- * Writes the areas and the blocks. Every ticket type is written again, so that a hold that was chosen on the old plan
- * fails; a block compares its area. A standing area that goes takes its ticket types with it.
+ * Writes the areas and blocks. Every ticket type is rewritten so that holds based on the old plan fail (blocks compare
+ * their area instead). Removing a standing area also removes its ticket types.
  */
 function inventoryWrites(by: Actor, { before, after, target, standing, lifted, held }: Survey): Op[] {
   const { eventId } = before.event
@@ -117,7 +117,7 @@ function inventoryWrites(by: Actor, { before, after, target, standing, lifted, h
   ]
 }
 
-/** Compares the event with its areas and ticket types, the plan, and the claims that the survey relies on. */
+/** Asserts that the event, its areas and ticket types, the plan and the claims that the survey relies on are unchanged. */
 function asSurveyed(survey: Survey, newSeats: readonly NewSeat[]): Compare[] {
   const { before, after, target, fateOf, lifted, held } = survey
   const { revision, kv, event } = before

@@ -31,7 +31,7 @@ const { venue, open, orderOf, slotsOf, claims } = movingVenue()
 const revisionOf = async (key: string) => (await venue.keys.get(key))?.modRevision
 
 describe('a move', () => {
-  it('gives new seats to those whose seats vanish, and writes nothing for those that stay or only change zone', async () => {
+  it('reseats customers whose seats are removed, and writes nothing for seats that stay or only change zone', async () => {
     const { cashier, move, preview } = await open(
       grid(seat => (rowOf(seat) === 1 ? null : rowOf(seat) === 4 ? { zone: 'b' } : undefined)),
     )
@@ -58,7 +58,7 @@ describe('a move', () => {
     await refusedWith('NOT_FOUND', hold(cashier, 5))
   })
 
-  it('tells the order when its seat stays under another label or door', async () => {
+  it('updates the order when its seat only gets a new label or door', async () => {
     const { till, cashier, move } = await open(
       grid(only({ 's1-1-1': { label: '101' }, 's1-1-2': { door: '2' } })),
     )
@@ -75,7 +75,7 @@ describe('a move', () => {
     ])
   })
 
-  it("lifts the blocks of vanished seats, follows the plan's held-back seats, and proposes none of them", async () => {
+  it('lifts the blocks on removed seats, applies the plan’s held-back seats, and proposes none of them', async () => {
     const before = grid(only({ 's1-4-1': { heldFor: 'press' } }))
     const after = grid(
       only({
@@ -141,7 +141,7 @@ describe('a move', () => {
     ])
   })
 
-  it('moves the guest whose seat a sold wheelchair place comes to stand on', async () => {
+  it('moves a customer when a sold wheelchair space is placed over their seat', async () => {
     const wheelchair = (more: Partial<PlanSeat>) => grid(only({ 's1-1-1': { kind: 'wheelchair', ...more } }))
     const { cashier, move } = await open(wheelchair({ insteadOf: ['s1-1-2'] }), wheelchair({}))
     const [first, second] = [await sell(cashier, 0), await sell(cashier, 1)]
@@ -149,7 +149,7 @@ describe('a move', () => {
     expect([await slotsOf(first), await slotsOf(second)]).toEqual([[0], [2]])
   })
 
-  it('takes over an event from before halls had plans', async () => {
+  it('handles an event created before halls had plans', async () => {
     const till = await venue.start()
     const { basket: _, ...sale } = await held(till, 0, 15)
     await till.selling.commit(till.seller, { ...sale, payments: cash(80_00) })
@@ -166,7 +166,7 @@ describe('a move', () => {
     expect(await till.moves.candidates({ plan })).toMatchObject({ candidates: [], owing: [{ tickets: 1 }] })
   })
 
-  it('leaves a section closed that such an event did not sell', async () => {
+  it('keeps a section closed if such an event did not sell it', async () => {
     const [stalls] = (await venue.all(keyspace.section.prefix())).map(kv => keyspace.section.read(kv))
     if (!stalls) throw new Error('The small house has a section')
     const rows = stalls.rows.map(row => ({
@@ -212,7 +212,7 @@ describe('a move', () => {
     expect(await refusedWith('NOT_MOVED', move())).toMatchObject({ kind: 'too-many' })
   })
 
-  it('is refused when no seat is left for somebody', async () => {
+  it('is refused when there is no seat left for a customer', async () => {
     const { cashier, move, preview } = await open(grid(withoutRows(1), 2), grid(undefined, 2))
     await sell(cashier, 10, 11, 12, 13, 14, 15, 16, 17, 18)
     await sell(cashier, 0, 1)
@@ -220,7 +220,7 @@ describe('a move', () => {
     await refusedWith('NOT_MOVED', move())
   })
 
-  it('leaves every figure of the reports right, also for tickets that an exchange brought', async () => {
+  it('keeps all report figures correct, including for tickets obtained in an exchange', async () => {
     const { cashier, move } = await open(grid(withoutRows(1)))
     const { selling, seller } = cashier
     const orderId = await sell(cashier, 30, 31, 5)

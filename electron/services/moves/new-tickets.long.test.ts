@@ -13,7 +13,7 @@ import { workerCluster } from '../../tools/testing/worker-cluster'
 
 const { eventId } = smallVenue
 
-/** Gives the small venue a hall without its row A, and moves its event there. */
+/** Gives the small venue a hall without row A, and moves its event there. */
 async function dropRowA({ halls, moves, seller }: TestTerminal): Promise<void> {
   const loose = unpackPlan((await halls.readLoose(undefined)).pieces)
   const sections = loose.sections.map(section => ({ ...section, rows: section.rows.slice(1) }))
@@ -22,7 +22,7 @@ async function dropRowA({ halls, moves, seller }: TestTerminal): Promise<void> {
   await moves.move(seller, { ...asked, choices, operationId: newId() })
 }
 
-it('prints the new ticket of a moved guest once, and only that ends the printed one', async () => {
+it('prints a moved customer’s new ticket once, and only then invalidates the old one', async () => {
   await using till = await startPrintingTill()
   const { page, printer, namespace } = till
   const { orderId } = (await sellSeats(page, 3)).order
@@ -47,7 +47,7 @@ it('prints the new ticket of a moved guest once, and only that ends the printed 
   expect([await scanned(0), await scanned(1)]).toMatchObject([{ is: 'replaced' }, { is: 'valid' }])
 })
 
-it("shows a moved guest on the new seat in the reports' map", async () => {
+it('shows a moved customer in the new seat on the reports’ seating plan', async () => {
   await using venue = await openReportingVenue()
   const { till } = venue
   const { basket: _, ...sale } = await held(till, 3)

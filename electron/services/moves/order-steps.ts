@@ -12,24 +12,27 @@ import { type OrderRecord, putOrder } from '../orders'
 import type { Arrangement } from './reading'
 import { wordsAt } from './survey'
 
-/** The part of a transaction that moves one order's tickets. It compares the order, so it never undoes a refund. */
+/**
+ * The part of a transaction that moves one order's tickets. It is conditional on the order being unchanged, so it never
+ * undoes a refund.
+ */
 export interface OrderMove {
   compare: Compare
   entry: AuditLogEntry
-  /** @param record the number of the audit record that `entry` becomes */
+  /** @param record the audit record number to assign to `entry` */
   ops(record: number): Op[]
   weight: Weight
   /** Whether a later step, such as a payment, can still write the order with all its claims. */
   staysWritable: boolean
 }
 
-/** How much of a transaction some writes take. */
+/** How much of a transaction's capacity a set of writes uses. */
 export interface Weight {
   ops: number
   bytes: number
 }
 
-/** What etcd adds to each write, with the namespace; and the size of an audit record. */
+/** etcd's overhead per write, including the namespace, and the size of an audit record. */
 const bytesBeside = { op: 50, record: 700 }
 
 export function weightOf(ops: readonly Op[]): Weight {
@@ -38,15 +41,15 @@ export function weightOf(ops: readonly Op[]): Weight {
   return { ops: ops.length, bytes: ops.reduce((sum, op) => sum + bytesOf(op) + bytesBeside.op, 0) }
 }
 
-/** etcd takes 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
+/** etcd allows 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
 const atMost = { bytes: 1_300_000, orderWithClaims: 1_500_000, opsBesideOrders: 2_400, opsAlone: 4_050 }
 
 export interface MoveLimits {
-  /** How many orders move in one transaction (80). The campaign lowers it, so that its moves take several. */
+  /** How many orders to move per transaction (default 80). The chaos test lowers this to force multi-transaction moves. */
   ordersAtOnce?: number | undefined
 }
 
-/** Whether one transaction carries these moves and `beside` them some other writes. */
+/** Whether these moves and the other writes in `beside` fit in one transaction. */
 export function fitTogether(
   { ordersAtOnce = 80 }: MoveLimits,
   moves: readonly OrderMove[],
@@ -58,8 +61,8 @@ export function fitTogether(
 }
 
 /**
- * Plans the step for each order whose tickets get other seats, or say something that is no longer true.
- * @param newSeats the new seat of each guest who leaves theirs, by the old seat's `slotKey`
+ * Plans the step for each order whose tickets get new seats or show outdated details.
+ * @param newSeats the new seat of each displaced customer, keyed by the old seat's `slotKey`
  * @throws Refusal `UPDATE_NEEDED`
  */
 export function orderMoves(

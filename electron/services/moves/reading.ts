@@ -12,7 +12,7 @@ import { type OrderRecord, readOrders } from '../orders'
 
 export type MoveReadDependencies = Uses<'connection' | 'replica'>
 
-/** A taken place. `claim` is undefined if it cannot be read. */
+/** A claimed place. `claim` is undefined if it is unreadable. */
 export interface Claimed extends Slot {
   kv: KeyValue
   claim: Claim | undefined
@@ -25,17 +25,17 @@ export interface Arrangement {
   seating: EventSeating
 }
 
-/** A performance as the cluster had it at `revision`. */
+/** A snapshot of a performance at `revision`. */
 export interface PerformanceToMove extends Arrangement {
   revision: number
   kv: KeyValue
   event: Event
   ticketTypes: readonly KeyValue[]
-  /** By `slotKey`. */
+  /** Keyed by `slotKey`. */
   claims: ReadonlyMap<string, Claimed>
 }
 
-/** The version that a performance moves to. */
+/** The plan version that a performance is moving to. */
 export interface MoveTarget {
   kv: KeyValue
   plan: PlanVersion
@@ -58,7 +58,7 @@ export async function readPerformance(
     under(keyspace.ticketType),
     under(keyspace.claim),
   ])
-  // Sections and published plans never change, so those of the replica will do once it has them.
+  // Sections and published plans are immutable, so the replica's copies can be used once it has caught up.
   await replica.reached(Math.max(kv.modRevision, ...areaKvs.map(area => area.modRevision)))
   const areas = areaKvs.map(area => keyspace.area.read(area))
   const claims = new Map(claimKvs.map(claimedAt).map(claimed => [slotKey(claimed), claimed]))
@@ -104,7 +104,7 @@ export async function readOwners(
   )
 }
 
-/** The id of the order that has a place. */
+/** The id of the order that owns a place. */
 export const ownerOf = ({ claim }: Claimed): string | undefined =>
   claim?.state === 'sale' || claim?.state === 'reservation' ? claim.orderId : undefined
 

@@ -12,7 +12,7 @@ import { type BuyerLookup, ownersOf } from './guests'
 import type { NewSeat } from './move-step'
 import type { Survey } from './survey'
 
-/** What a manager sees before a move: its effects, and the proposals for each party, in the order of their seats. */
+/** The preview that a manager sees before a move: its effects and the proposals for each party, in seat order. */
 export async function previewOf(
   buyers: BuyerLookup,
   survey: Survey,
@@ -47,7 +47,7 @@ export async function previewOf(
   return { ...effects, parties }
 }
 
-/** The seats that the manager chose; undefined unless there is a choice for every party, and all are still free. */
+/** The seats that the manager chose, or undefined if any party has no choice or any seat is no longer available. */
 export function chosenSeats(survey: Survey, read: readonly OrderRecord[], choices: MoveChoices) {
   const parties = read.flatMap(({ order }) => partiesIn(survey, order))
   const chosen = confirmed(parties, survey.room, byParty(choices))
@@ -65,7 +65,7 @@ function partiesIn({ before, after, fateOf }: Survey, order: Order): SeatedParty
   const kept = keptLines(order).filter(isHere)
   const seats = kept.flatMap(line => before.seating.at(line) ?? [])
   const everyLine = [...order.lines, ...(order.exchanges ?? []).flatMap(({ from }) => from)]
-  // The paper of a ticket that was given back may still show a seat from before an earlier move.
+  // A refunded ticket's printed copy may still show a seat from before an earlier move.
   const givenBack = everyLine.filter(line => isHere(line) && !kept.includes(line))
   const left = givenBack.flatMap(line => movesOf(order, line).map(({ from }) => from))
   const had = new Set([...kept, ...givenBack, ...left].map(slotKey))

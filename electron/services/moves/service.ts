@@ -17,7 +17,7 @@ import { readOwners, readPerformance, readTarget, type MoveTarget } from './read
 import { chosenSeats, previewOf } from './seating-guests'
 import { surveyOf } from './survey'
 
-/** Moves performances to another plan, with everybody who has a ticket. */
+/** Moves performances and their ticket holders to another seating plan. */
 export interface Moves extends Service<'moves'> {
   readonly finishing: Finishing
 }
@@ -26,7 +26,7 @@ interface MovesOptions extends TerminalParts, MoveLimits {
   buyers: BuyerLookup
 }
 
-/** How often a move is planned anew because a till sold or changed something that it relies on. */
+/** How many times a move is planned before giving up, when tills keep selling or changing something it relies on. */
 const tries = 12
 
 export function createMoves(options: MovesOptions): Moves {
@@ -77,11 +77,11 @@ export function createMoves(options: MovesOptions): Moves {
     drawing: async ({ eventId, plan }) => drawingOf(await survey(eventId, await readTarget(options, plan))),
 
     async move(by, { operationId, eventId, plan, choices }) {
-      // A refusal must be true: no copy of an earlier try may still arrive.
+      // Wait for earlier attempts to settle, so that none can still commit after a refusal.
       await auditLog.settled()
       for (let attempt = 1; attempt <= tries; attempt++) {
         const surveyed = await survey(eventId, await readTarget(options, plan), by)
-        // Asked after the read, so that a move is never refused because of what it has written itself.
+        // Check after the read, so that a move is never refused because of its own writes.
         if (await auditLog.wasAdministered(operationId)) return finish(eventId)
         const [obstacle] = isOn(surveyed.before.event, plan) ? [obstacleOf('changed')] : obstaclesTo(surveyed)
         if (obstacle) throw new Refusal('NOT_MOVED', obstacle)
@@ -106,7 +106,7 @@ export function createMoves(options: MovesOptions): Moves {
 const isOn = (event: Event, plan: PlanVersionId) =>
   event.plan !== undefined && planKey(event.plan) === planKey(plan)
 
-/** An event without a plan belongs to the hall that has one of its sections. */
+/** An event without a plan belongs to the hall that contains one of its sections. */
 function couldUse({ event, areas }: EventInventory, { plan }: MoveTarget): boolean {
   const hallId = event?.value.plan?.hallId
   return hallId === undefined ? plan.sections.some(({ areaId }) => areas.has(areaId)) : hallId === plan.hallId

@@ -12,7 +12,7 @@ import type { Claimed, PerformanceToMove, MoveTarget } from './reading'
 
 type GeneralAdmissionArea = Area & { kind: 'general-admission' }
 
-/** What a move makes of a performance's standing areas. `ops` writes their blocks. */
+/** How a move changes a performance's standing areas. `ops` writes their blocks. */
 export interface StandingChange {
   areas: GeneralAdmissionArea[]
   ops: Op[]
@@ -21,8 +21,8 @@ export interface StandingChange {
 }
 
 /**
- * A standing area follows the plan only where the two plans differ. So an area that a manager added, resized or renamed
- * for this performance stays as it is.
+ * A standing area is updated only where the two plans differ, so an area that a manager added, resized or renamed for
+ * this performance is preserved.
  */
 export function standingChange(by: Actor, performance: PerformanceToMove, { plan }: MoveTarget): StandingChange {
   const { eventId } = performance.event
@@ -77,9 +77,9 @@ export function standingChange(by: Actor, performance: PerformanceToMove, { plan
   return change
 }
 
-/** A standing area as a plan has it. */
+/** A standing area as defined in a plan. */
 export const drawnAs = ({ areaId }: { areaId: string }, plan: { standing: StandingArea[] } | undefined) =>
   plan?.standing.find(one => one.areaId === areaId)
 
-/** Whether a claim is a block that is kept for nobody. */
+/** Whether a claim is a block that is not reserved for a lost sale. */
 export const isPlainBlock = ({ claim }: Claimed): boolean => claim?.state === 'block' && !claim.lostSale

@@ -10,25 +10,25 @@ import { seatedArea } from '../events'
 import { type Arrangement, arrangementOf, type Claimed, type PerformanceToMove, type MoveTarget } from './reading'
 import { drawnAs, isPlainBlock, type StandingChange, standingChange } from './standing'
 
-/** What becomes of a place: it stays as it is, it stays under other words, or whoever has it must leave it. */
+/** What happens to a place: it is unchanged, it is relabelled, or its holder has to move. */
 export type SeatMoveOutcome = 'stays' | 'relabelled' | 'displaced'
 
-/** What moving a performance would do to its places. It says nothing yet about where guests go. */
+/** How moving a performance would affect its places. It does not yet assign new seats to customers. */
 export interface Survey {
   before: PerformanceToMove
   after: Arrangement
   target: MoveTarget
   standing: StandingChange
   fateOf(place: Slot): SeatMoveOutcome
-  /** The claims of baskets, orders and lost sales whose places do not stay as they are. */
+  /** The claims of baskets, orders and lost sales whose places are affected. */
   concerned: Claimed[]
-  /** The blocks on seats that the move lifts, and the seats that it blocks. */
+  /** The seat blocks that the move lifts, and the seats that it blocks. */
   lifted: Claimed[]
   held: EventSeat[]
   room: MoveDestination
 }
 
-/** What a ticket for a place says; undefined if there is no such place. */
+/** The text printed on a ticket for a place, or undefined if there is no such place. */
 export function wordsAt({ areas, seating, plan }: Arrangement, place: Slot) {
   const area = areas.get(place.areaId)
   if (area?.kind === 'general-admission')
@@ -46,7 +46,7 @@ export function surveyOf(
   const after = arrangementOf(state, target.plan, [...standing.areas, ...seatedAreas(state, before, target)])
   const claimAt = (place: Slot) => before.claims.get(slotKey(place))
 
-  /** Whether somebody has this place and can keep it. */
+  /** Whether this place has a holder who can keep it. */
   function isInUse(place: Slot): boolean {
     const claimed = claimAt(place)
     return claimed !== undefined && !isPlainBlock(claimed) && fateOf(place) !== 'displaced'
@@ -58,7 +58,7 @@ export function surveyOf(
     if (!next) return 'displaced'
     const [oldSeat, seat] = [before.seating.at(place), after.seating.at(place)]
     if (oldSeat && seat && isWheelchair(oldSeat) !== isWheelchair(seat)) return 'displaced'
-    // Wheelchair places are scarce. Where one comes to stand on a seat that is taken too, the other guest moves.
+    // Wheelchair spaces are scarce. If one in use now overlaps an occupied seat, the customer in that seat moves.
     if (seat && !isWheelchair(seat) && seat.sameSpot.some(isInUse)) return 'displaced'
     return saySame(old, next) ? 'stays' : 'relabelled'
   }
@@ -93,8 +93,8 @@ export function surveyOf(
 }
 
 /**
- * An area that a manager renamed for this performance keeps its name, unless the plan renames it too. A section that
- * the performance could have sold, and did not, stays closed.
+ * An area that a manager renamed for this performance keeps its name, unless the plan also renames it. A section that
+ * existed but was not on sale for this performance stays closed.
  */
 function seatedAreas(
   state: ReplicaState,

@@ -35,7 +35,7 @@ describe('a ticket that a guest has at home', () => {
     expect(await scanned(0, 1)).toEqual({ is: 'given-up' })
   })
 
-  it('is on the list of guests to tell while its seat has a restricted view that it does not show', async () => {
+  it('puts its holder on the list to notify while its seat has a restricted view that the ticket does not show', async () => {
     const { till, cashier, move, usual } = await open(grid(only({ 's1-1-1': { kind: 'restricted-view' } })))
     await sell(cashier, 0, 1)
     const tickets = async () => (await till.moves.guests({ eventId })).guests.flatMap(one => one.tickets)
@@ -55,7 +55,7 @@ describe('a ticket that a guest has at home', () => {
     return { ...opened, orderId, scanned }
   }
 
-  it('does not come back after its refund when an exchange brings its order the seat that it shows', async () => {
+  it('stays invalid after a refund when an exchange gives its order the seat printed on it', async () => {
     const { cashier, move, usual, orderId, scanned } = await refundedAfterMove()
     await move(usual)
     const { basketId } = await hold(cashier, 0)
@@ -64,7 +64,7 @@ describe('a ticket that a guest has at home', () => {
     expect(await scanned()).toBe('replaced')
   })
 
-  it('does not come back after its refund when another guest of its order is moved', async () => {
+  it('stays invalid after a refund when another customer on its order is moved', async () => {
     const { till, move, scanned } = await refundedAfterMove()
     const ends = grid(({ seatId }) => (['s1-1-1', 's1-1-10'].includes(seatId) ? undefined : null))
     await move(await publishPlan(till.halls, ends, { layoutId: 'ends' }))

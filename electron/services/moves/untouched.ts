@@ -3,13 +3,13 @@ import { rangesOf, type SlotRange } from '#shared/selling/block'
 import type { Compare } from '../../cluster/etcd/model'
 import { claimKey } from '../../data/keyspace'
 
-/** How many ranges of claims one transaction compares. */
+/** The maximum number of claim ranges compared in one transaction. */
 const rangesAtMost = 16
 
 /**
- * Compares that no claim on these places was made or changed after `revision`. Sales of other seats can go on meanwhile,
- * except between places that had to be joined into one range. A range does not notice a deleted claim: whoever moves a
- * ticket must also compare its order.
+ * Asserts that no claim on these places was created or changed after `revision`. Other seats can still be sold
+ * concurrently, except between places that had to be merged into one range. A range compare does not detect deleted
+ * claims, so a caller that moves a ticket must also compare its order.
  */
 export function noNewClaims(
   { eventId, revision }: { eventId: string; revision: number },
@@ -34,6 +34,6 @@ export function noNewClaims(
   return ranges.map(range => ({ ...range, target: 'mod', is: '<', revision: revision + 1 }))
 }
 
-/** Runs of different areas count as furthest apart. */
+/** Ranges in different areas are treated as furthest apart. */
 const gapBetween = (a: SlotRange | undefined, b: SlotRange | undefined) =>
   a && b && a.areaId === b.areaId ? b.first - a.last : 1_000_000

@@ -10,7 +10,7 @@ import { type NotifiedCustomer, guestsOf, lastReseating, ordersFor } from './gue
 import type { Subscribers } from './subscribers'
 import { placesLeft } from './subscriptions'
 
-/** What a guest hears of a cause about an event, if anything. */
+/** The version of an event's cause that applies to this customer, if any. */
 function ownCause(
   { username, orders }: NotifiedCustomer,
   cause: NotificationCause,
@@ -19,11 +19,11 @@ function ownCause(
 ): NotificationCause | undefined {
   const { is } = cause.news
   if (orders.length === 0) return cause
-  // A typed address gets what changes its order, and no reminders.
+  // A typed address receives changes to its order, but no reminders.
   if (is === 'sale-ends' || (is === 'soon' && username === undefined)) return undefined
   const own = { ...cause, news: { ...cause.news, orderIds: orders.map(({ orderId }) => orderId) } }
   if (is !== 'reseated') return own
-  // A later move may leave this guest alone, so their own last step names the cause.
+  // A later move may not affect this customer, so the cause's id comes from their own last reseating.
   const [step] = orders
     .flatMap(order => lastReseating(order, eventId) ?? [])
     .sort((a, b) => b.at.localeCompare(a.at))
@@ -33,8 +33,8 @@ function ownCause(
 }
 
 /**
- * Tells an event's guests and subscribers, one by one, and then writes `told:`. A till that takes over before that goes
- * through all of them again, and finds who has the notification already.
+ * Notifies an event's customers and subscribers one by one, then writes `told:`. A till that takes over before then goes
+ * through them all again, skipping those already notified.
  */
 export function followEvents(
   { connection, replica }: Uses<'connection' | 'replica'>,
@@ -71,7 +71,7 @@ export function followEvents(
   }
 
   return {
-    /** The guests of the earliest performance hear first. */
+    /** Customers of the earliest performance are notified first. */
     async look(nowMs: number): Promise<void> {
       const { state } = replica
       const due = [

@@ -3,25 +3,25 @@ import { type ReplicaState, settingOf } from '../../data/replica'
 
 export const minuteMs = 60_000
 export const hourMs = 60 * minuteMs
-/** How long before a start or an end people hear of it. */
+/** How far ahead of a start or a deadline people are notified. */
 export const aheadMs = 24 * hourMs
-/** For how long something that has happened is news. A box office may be closed over a weekend. */
+/** How long a past occurrence is still worth a notification. A box office may be closed over a weekend. */
 export const freshForMs = 72 * hourMs
 
-/** Something to tell. Every till derives the same `id` from it, and a person gets one notification for each id. */
+/** A reason to notify someone. Every till derives the same `id` for it, and a person gets one notification per id. */
 export interface NotificationCause {
   id: string
   news: NotificationContent
-  /** When it is too late to tell, in epoch milliseconds. An email that still waits then is dropped. */
+  /** When the notification expires, in epoch milliseconds. An email still pending at that time is dropped. */
   lapsesMs: number
 }
 
-/** A cause that has its time. */
+/** A cause with a due time. */
 export interface TimedCause extends NotificationCause {
   dueMs: number
 }
 
-/** Whether a cause is to be told at `nowMs`. What was due before a demo was made is not. */
+/** Whether a cause is due at `nowMs`. Causes that fell due before a demo was created are ignored. */
 export function isDue(state: ReplicaState, { dueMs, lapsesMs }: TimedCause, nowMs: number): boolean {
   if (dueMs > nowMs || lapsesMs <= nowMs) return false
   const demo = settingOf(state, 'demo')

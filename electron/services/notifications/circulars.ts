@@ -14,7 +14,7 @@ import { guestsOf, ordersFor } from './guests'
 import { blocksOf } from './letter'
 import { wordingIn } from './wording'
 
-/** A manager's letters to the guests of a performance. One key stores a letter, and the till on duty delivers it. */
+/** A manager's emails to the customers of a performance. Each is stored under one key and delivered by the till on duty. */
 export type Circulars = Service<'notifications', 'readership' | 'writeToGuests'>
 
 export type CircularOptions = Uses<'connection' | 'replica' | 'auditLog' | 'clock'> & {
@@ -26,7 +26,7 @@ export function createCirculars(options: CircularOptions): Circulars {
   const eventNow = async (eventId: string) =>
     found((await caughtUp(options)).inventories.get(eventId)?.event?.value, 'event', eventId)
 
-  async function manualTicketLetter({ eventId, name, start }: Event) {
+  async function blankLetter({ eventId, name, start }: Event) {
     const reader = await readerOf(options, {})
     const told = { is: 'circular', eventId, name, start, circularId: 'unwritten' } as const
     const subject = wordingIn(replica.state, reader.language).subject(told)
@@ -50,7 +50,7 @@ export function createCirculars(options: CircularOptions): Circulars {
         unreached: (await options.orders.partiesAt(eventId, others))
           .map(({ order: { orderId, number }, name, phone }) => ({ orderId, number, name, phone }))
           .sort((a, b) => Number(!a.phone) - Number(!b.phone)),
-        blank: await manualTicketLetter(event),
+        blank: await blankLetter(event),
         earlier: [...keptOf(replica.state, keyspace.circular).values()]
           .filter(circular => circular.eventId === eventId)
           .sort((a, b) => b.at.localeCompare(a.at)),

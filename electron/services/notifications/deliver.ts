@@ -13,27 +13,27 @@ import { addresseeAmong, linkedRecords } from './linked'
 import { queueNews } from './news-mail'
 import { languageOf, wordingIn } from './wording'
 
-/** What one person is to be told, in one transaction and one email. */
+/** The notifications for one person, delivered in one transaction and one email. */
 export interface Delivery {
   username: string
   /** At most `causesAtOnce`. */
   causes: readonly NotificationCause[]
-  /** What must still hold. */
+  /** Preconditions for the transaction. */
   compare?: readonly Compare[]
-  /** What else the transaction writes. */
+  /** Additional writes for the transaction. */
   also?: readonly Op[]
   isOnScreenOnly?: boolean
 }
 
-/** @returns whether nothing is left to do: the person has every notification, or can get none. */
+/** @returns whether delivery is complete: the person has all the notifications, or cannot receive any. */
 export type Deliver = (delivery: Delivery) => Promise<boolean>
 
 export const causesAtOnce = 40
 const peopleAtOnce = 4
 
 /**
- * One transaction writes a person's new notifications and queues their email, if none of them exists yet. So any till may
- * try, at any time, and only one succeeds.
+ * Writes a person's new notifications and queues their email in one transaction, provided that none of them exists yet.
+ * Any till can therefore try at any time, and only one succeeds.
  */
 export function createDeliver({
   connection,
@@ -72,11 +72,11 @@ export function createDeliver({
     })
     return succeeded
   }
-  // The second attempt sees what another till has written meanwhile.
+  // The retry sees any concurrent writes by another till.
   return async delivery => (await attempt(delivery)) || attempt(delivery)
 }
 
-/** The shop that has signed an unconfirmed customer up, if one of these causes is about an order that it made. */
+/** The shop that registered an unconfirmed customer, if one of these causes concerns an order from that shop. */
 async function vouchingShop(connection: Connection, user: User, causes: readonly NotificationCause[]) {
   if (!user.unconfirmed) return undefined
   const orderIds = causes.flatMap(({ news }) => {
@@ -87,10 +87,13 @@ async function vouchingShop(connection: Connection, user: User, causes: readonly
   return orders.find(({ seller }) => addressFromShop(user, seller))?.seller
 }
 
-/** Tells a guest, once. @returns whether nothing is left to do */
+/** Notifies a customer once. @returns whether delivery is complete */
 export type Tell = (guest: NotifiedCustomer, cause: NotificationCause, compare?: readonly Compare[]) => Promise<boolean>
 
-/** A guest without a record has no notifications. Their email stands under their first order, and shows that they were told. */
+/**
+ * A customer without a record has no inbox. Their email is stored under their first order, and serves as proof that they
+ * were notified.
+ */
 export const createTell =
   ({ connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>, deliver: Deliver): Tell =>
   async (guest, cause, compare = []) => {
@@ -107,7 +110,7 @@ export const createTell =
     return (await connection.txn({ compare, success: [mail] })).succeeded
   }
 
-/** Calls `tell` for a few people at a time, so that sales do not wait behind them. @returns whether all calls did */
+/** Calls `tell` for a few people at a time, so as not to delay sales. @returns whether every call returned true */
 export async function forAll<T>(people: Iterable<T>, tell: (one: T) => Promise<boolean>): Promise<boolean> {
   const left = [...people]
   let isDone = true

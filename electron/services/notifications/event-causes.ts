@@ -8,7 +8,7 @@ interface EventCause extends TimedCause {
   news: CustomerNotification | NewsOf<'sale-ends'>
 }
 
-/** What the guests and subscribers of an event are to hear, now or later, if the event stays as it is. */
+/** The current and future notifications for an event's customers and subscribers, assuming that the event does not change. */
 export function eventCauses(
   { event: kept, ticketTypes, unloaded }: EventInventory,
   nowMs: number,
@@ -27,7 +27,7 @@ export function eventCauses(
     add(
       { is: 'cancelled', ...about },
       cancellation.operationId,
-      // The letters say what became of the money. But one card that is being charged must not hold up all of them.
+      // The emails report the refunds, so wait for those. But one card payment in progress must not delay every email.
       cancellation.done ? nowMs : Date.parse(cancellation.at) + minuteMs,
       Date.parse(cancellation.at) + freshForMs,
     )
@@ -41,7 +41,8 @@ export function eventCauses(
   if (status !== 'on-sale') return causes
   const saleEnds = (until: string, ticket?: { ticketName: string }) => {
     const untilMs = Date.parse(until)
-    // A sale that lasts until the start ends with the event, and subscribers hear that the event is soon.
+    // No separate notice is needed if sales last until the start, because subscribers already get a reminder of the
+    // event.
     if (untilMs < startMs || event.end)
       add({ is: 'sale-ends', ...about, until, ...ticket }, untilMs, untilMs - aheadMs, untilMs)
   }
@@ -57,7 +58,7 @@ export function eventCauses(
   return causes
 }
 
-/** What managers have written to guests. */
+/** Managers' messages to customers. */
 export const circularCauses = (state: ReplicaState, nowMs: number): EventCause[] =>
   [...keptOf(state, keyspace.circular).values()].flatMap(({ eventId, circularId, at }) => {
     const event = state.inventories.get(eventId)?.event?.value

@@ -44,7 +44,7 @@ async function giveShopKey() {
 }
 const eventNow = () => readEvent(tills.north, eventId)
 
-/** Sells to nobody, and records that the tickets were mailed. */
+/** Makes a sale without a customer record, and records that the tickets were emailed. */
 async function walkUp(
   slot: number,
   address = 'walk@example.org',
@@ -69,7 +69,7 @@ const postpone = async (days: number) =>
     start: fromNow(days * dayMs),
   })
 
-/** The letters after two tills have started and looked at the same moment. */
+/** The emails after two tills have started and run the notifier concurrently. */
 async function mailed() {
   await look(notifierOf(tills.north), notifierOf(tills.south))
   return letters()
@@ -80,7 +80,7 @@ async function calendarIn(letter: Awaited<ReturnType<typeof letters>>[number] | 
   return Buffer.from(file?.base64 ?? '', 'base64').toString()
 }
 
-it('tells each address once of a cancellation, with the sum of each order and what to do', async () => {
+it('notifies each address once of a cancellation, with each order’s amount and what to do', async () => {
   const { selling, seller } = tills.north
   const orders = [await walkUp(0), await walkUp(1, 'Walk@example.org')]
   await walkUp(2, 'wrong@example.org', 'bounced')
@@ -99,7 +99,7 @@ it('tells each address once of a cancellation, with the sum of each order and wh
   expect(ada?.text).toMatch(/due a refund of €40.00.*you have not been charged/s)
 })
 
-it('sends a shop’s guest to the shop', async () => {
+it('refers a shop’s customer to the shop', async () => {
   const { selling } = tills.north
   await giveShopKey()
   const payments = [{ method: 'card' as const, amountMinor: hall.adultMinor }]
@@ -113,7 +113,7 @@ it('sends a shop’s guest to the shop', async () => {
   }
 })
 
-it('tells an unconfirmed address only of the orders of the shop that signed it up', async () => {
+it('notifies an unconfirmed address only about orders from the shop that registered it', async () => {
   const signedUp = (name: string, by: string) =>
     person(name, { email: undefined, unconfirmed: { email: `${name}@example.org`, by } })
   await write(signedUp('sam', 'api:shop'), signedUp('eve', 'api:other'))
@@ -135,14 +135,14 @@ it('tells an unconfirmed address only of the orders of the shop that signed it u
   expect(all[0]?.text).not.toContain(atCounter.number)
 })
 
-it('sends a shop’s guest to the box office once the shop has no key', async () => {
+it('refers a shop’s customer to the box office once the shop has no key', async () => {
   const payments = [{ method: 'card' as const, amountMinor: hall.adultMinor }]
   await tills.north.selling.commit(shop(), { ...(await hold(0)), buyer: 'ada', payments })
   await cancel()
   expect((await mailed())[0]?.text).toContain('box office')
 })
 
-it('sends a shop’s guest to the box office if they paid there', async () => {
+it('refers a shop’s customer to the box office if they paid there', async () => {
   await giveShopKey()
   const { selling, seller } = tills.north
   const { order } = await selling.reserve(shop(), {
@@ -157,7 +157,7 @@ it('sends a shop’s guest to the box office if they paid there', async () => {
   ])
 })
 
-it('keeps a typed address for months while its ticket is to come, and forgets it afterwards', async () => {
+it('keeps a typed address for months until the performance, and deletes it afterwards', async () => {
   await postpone(100)
   await mailed()
   const order = await walkUp(0)
@@ -188,7 +188,7 @@ it('keeps a typed address for months while its ticket is to come, and forgets it
   await Promise.all(backgroundJobs.map(backgroundJob => backgroundJob.close()))
 })
 
-it('tells a typed address what a till of 0.10.0 has told only the customers', async () => {
+it('notifies a typed address when a 0.10.0 till has notified only registered customers', async () => {
   await sell(0, 'ada')
   await walkUp(1)
   await postpone(9)
@@ -198,7 +198,7 @@ it('tells a typed address what a till of 0.10.0 has told only the customers', as
   expect(await mailed()).toMatchObject([{ to: 'walk@example.org' }])
 })
 
-it('tells of a refund that no running till has seen, and drops the news of tickets that are gone', async () => {
+it('notifies of a refund that no running till saw, and drops notifications about tickets that are gone', async () => {
   const order = await walkUp(0)
   await postpone(9)
   await mailed()
@@ -211,7 +211,7 @@ it('tells of a refund that no running till has seen, and drops the news of ticke
   ])
 })
 
-it('says after a postponement that a reservation is unpaid, and when it runs out', async () => {
+it('says after a postponement that a reservation is unpaid, and when it expires', async () => {
   const { selling, seller } = tills.north
   const until = fromNow(3 * dayMs)
   const { order } = await selling.reserve(seller, { ...(await hold(0)), buyer: 'ada', until })
@@ -244,7 +244,7 @@ it('names the seat that was refunded, and says where a new gift card is', async 
   )
 })
 
-it('calls no money due that was paid back while the email waited', async () => {
+it('does not describe a refund as due if it was paid while the email was pending', async () => {
   const order = await walkUp(0)
   await cancel()
   pass(hourMs)
@@ -257,7 +257,7 @@ it('calls no money due that was paid back while the email waited', async () => {
   ])
 })
 
-it('sends a manager’s letter as previewed to those who were counted, and lists the others', async () => {
+it('sends a manager’s email as previewed to the recipients counted, and lists the others', async () => {
   const { selling, seller } = tills.north
   const service = serviceOf()
   await sell(0, 'ada')
@@ -271,9 +271,9 @@ it('sends a manager’s letter as previewed to those who were counted, and lists
     until: fromNow(3 * dayMs),
   })
   await service.subscribe({ username: 'ben', eventId })
-  const { addresses, unreached, blank: manualTicket } = await service.readership({ eventId })
+  const { addresses, unreached, blank } = await service.readership({ eventId })
   expect(unreached).toMatchObject([{ name: 'Ruth', phone: '0875550102' }, { number: nameless.number }])
-  expect(manualTicket.body).toContain('')
+  expect(blank.body).toContain('')
 
   const letter = {
     operationId: newId(),
@@ -283,7 +283,7 @@ it('sends a manager’s letter as previewed to those who were counted, and lists
   }
   await service.writeToGuests(seller, letter)
   await service.writeToGuests(seller, letter)
-  const sent = { subject: `Bridge${manualTicket.subject}`, text: expect.stringContaining(letter.text) }
+  const sent = { subject: `Bridge${blank.subject}`, text: expect.stringContaining(letter.text) }
   expect([addresses, await mailed()]).toMatchObject([2, [sent, sent]])
   expect((await service.readership({ eventId })).earlier).toMatchObject([{ subject: 'Bridge' }])
   await expect(service.writeToGuests(seller, { ...letter, eventId: 'none' })).rejects.toMatchObject({

@@ -9,19 +9,19 @@ import { addressFromShop, typedMailsOf } from '../mail'
 import { allOrders, orderIdsToRefund, orderIn, orderKey } from '../orders'
 import { addresseeAmong, linkedRecords } from './linked'
 
-/** One reader with all their orders: a customer, or an address that was typed. */
+/** One recipient with all their orders: either a customer record or a typed address. */
 export type NotifiedCustomer = { orders: Order[] } & (
   | { username: string; address: string | undefined }
   | { username?: undefined; address: string }
 )
 
-/** Whether an order has a place of the event, or had one when it was cancelled. */
+/** Whether an order has a place at the event, or had one when the event was cancelled. */
 export const isGuestAt = (order: Order, { eventId, cancellation }: Event): boolean =>
   keptLines(order).some(line => line.eventId === eventId) ||
   isDoubleSaleAt(order, eventId) ||
   (cancellation !== undefined && order.operations.includes(cancellingStep(cancellation, order.orderId)))
 
-/** Those of these orders that can be read. */
+/** Reads these orders, skipping unreadable ones. */
 export async function ordersAt(connection: Connection, orderKeys: Iterable<string>): Promise<Order[]> {
   const orders: Order[] = []
   for await (const [, kv] of readEach(connection, orderKeys)) {
@@ -31,7 +31,7 @@ export async function ordersAt(connection: Connection, orderKeys: Iterable<strin
   return orders
 }
 
-/** The orders of an event's guests. A cancellation frees the claims, so then all orders are searched. */
+/** The orders of an event's customers. A cancellation releases the claims, so in that case all orders are searched. */
 export async function ordersFor(connection: Connection, event: Event): Promise<Order[]> {
   const { eventId, cancellation } = event
   if (!cancellation)
@@ -43,9 +43,9 @@ export async function ordersFor(connection: Connection, event: Event): Promise<O
 }
 
 /**
- * Who hears about these orders: their buyers, and whoever got their documents at a typed address. Each address is one
- * guest, however many orders and records lead to it.
- * @param subscribers are guests too, with or without orders
+ * The recipients for these orders: their buyers, and any typed addresses that received their documents. Each address is
+ * one recipient, however many orders and records use it.
+ * @param subscribers additional recipients, with or without orders
  */
 export async function guestsOf(
   connection: Connection,
@@ -84,7 +84,7 @@ export async function guestsOf(
     const { address, isCorrection } = typed.get(order.orderId) ?? {}
     const buyer = byUsername.get(order.buyer ?? '')
     const fromShop = addressFromShop(people.get(order.buyer ?? ''), order.seller)
-    // It stays out of `byAddress`, so that nobody else's order comes into an unconfirmed account's news.
+    // Not added to `byAddress`, so that an unconfirmed account is never notified about someone else's order.
     if (buyer && fromShop) buyer.address ??= fromShop
     const other = address && address.toLowerCase() !== fromShop?.toLowerCase() ? at(address) : undefined
     for (const guest of new Set(other && isCorrection ? [other] : [buyer, other])) guest?.orders.push(order)
@@ -92,7 +92,7 @@ export async function guestsOf(
   return [...new Set([...byUsername.values(), ...byAddress.values()])]
 }
 
-/** The order's last step that gave it other seats, or other names for them, at this event. */
+/** The order's last step that changed or relabelled its seats at this event. */
 export function lastReseating({ moves, steps }: Order, eventId: string) {
   const { operationId } = moves?.findLast(move => move.eventId === eventId) ?? {}
   return steps?.find(step => step.operationId === operationId)

@@ -12,14 +12,14 @@ import { wordingIn } from './wording'
 
 /** How many notifications a person sees. */
 const shownAtMost = 100
-/** Those beyond are removed at this age. Until then their keys keep a cause from being told again. */
+/** Notifications beyond that limit are deleted at this age. Until then, their keys prevent duplicates. */
 const keptForMs = 30 * 86_400_000
 
-/** A person's notifications include those of their doubles. */
+/** A person's notifications include those of their merged duplicates. */
 export interface Inboxes {
-  /** @param language default: each text as it was delivered, in the person's language */
+  /** @param language if omitted, each text is returned as delivered, in the person's language */
   list(username: string, language?: Language): Promise<Inbox>
-  /** Yields the list now and after each change, made at whichever till, until `signal` aborts. */
+  /** Yields the list immediately and after each change at any till, until `signal` aborts. */
   follow(
     username: string,
     signal: AbortSignal | undefined,
@@ -27,7 +27,10 @@ export interface Inboxes {
   ): AsyncGenerator<Inbox, void, void>
   /** @param notificationIds default: all. Unknown ids are ignored. */
   markRead(username: string, notificationIds?: readonly string[]): Promise<void>
-  /** Only the computer knows which others are shut out, and a training has none. */
+  /**
+   * Registers the lookup for computers whose access was revoked. Only this computer has that information, and training
+   * mode has none.
+   */
   askForShutOut(shutOut: NonNullable<RevocationSource['shutOut']>): void
   close(): void
 }
@@ -46,7 +49,7 @@ export function createInboxes({
       if (anew || usernames.some(one => inboxes.has(one)) || offLine.some(isSettled)) wake()
   })
 
-  /** The newest first. */
+  /** Newest first. */
   const entriesOf = async (usernames: readonly string[]) => {
     const found: InboxEntry[] = []
     for (const username of usernames)
@@ -56,7 +59,7 @@ export function createInboxes({
   }
 
   const inboxOf = (all: readonly InboxEntry[], language: Language | undefined): Inbox => {
-    // Two records may have heard the same before they were merged.
+    // Two records may have received the same notification before they were merged.
     const byId = new Map(all.map(entry => [entry.notificationId, entry]))
     const entries = [...byId.values()].slice(0, shownAtMost)
     const wording = language && wordingIn(replica.state, language)
@@ -94,7 +97,8 @@ export function createInboxes({
           const entries = await entriesOf(follower.usernames)
           const offLine = entries.flatMap(unreadOffLine)
           follower.offLine = offLine.map(({ till }) => till)
-          // A till that is back or shut out is no news any more. If this write fails, the next sign of life tries again.
+          // The notice is obsolete once the till is back or its access is revoked. If this write fails, it is retried on
+          // the next heartbeat.
           const back = offLine.flatMap(({ till, id }) => (isSettled(till) ? id : []))
           if (back.length > 0) await inboxes.markRead(username, back).catch(() => {})
           for (const { notificationId, value } of entries) value.read ||= back.includes(notificationId)
@@ -110,7 +114,7 @@ export function createInboxes({
         ({ kv, value, notificationId, readOnly }, rank): Op[] => {
           if (rank >= shownAtMost && Date.parse(value.at) < clock.now() - keptForMs) return [remove(kv.key)]
           if (value.read || readOnly || notificationIds?.includes(notificationId) === false) return []
-          // The compare keeps an erased person's entry from coming back.
+          // The compare prevents an erased person's entry from being recreated.
           const success = [put(kv.key, keyspace.inbox.encode({ ...value, read: true }))]
           return [nested({ compare: [unchanged(kv.key, kv.modRevision)], success })]
         },

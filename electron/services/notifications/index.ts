@@ -17,7 +17,7 @@ export { stopPath, stoppable } from './stop-token'
 export { getsSalesMail } from './stopping'
 export { languageOf } from './wording'
 
-/** What people do with their notifications. */
+/** Lets people read and manage their notifications. */
 export const notificationsCapability = capability({
   alsoIn: ['training'],
   start: (terminal: Terminal & { orders: Orders }) => ({ notifications: createNotifications(terminal) }),
@@ -43,7 +43,7 @@ export const notificationsCapability = capability({
 
 const shutOutAt = (computer: Computer) => () => computer.home.nodeAgent?.state().house.shutOut
 
-/** Finds what people are to be told. A training tells nobody. */
+/** Detects and sends notifications. Training mode sends none. */
 export const notifierCapability = capability({
   start(
     terminal: Terminal & {

@@ -22,16 +22,16 @@ import { wordingIn } from './wording'
 
 type NotificationMailDependencies = Uses<'connection' | 'replica' | 'clock'>
 
-/** A piece of news with the reader's orders that it is about. */
+/** A news item and the recipient's orders that it concerns. */
 interface NotificationPart {
   told: NotificationContent
   orders: Order[]
 }
 
-/** `correctedInvoices` are the ids of the orders whose invoices go with it. */
+/** `correctedInvoices` holds the ids of the orders whose invoices are attached. */
 type NotificationEmail = EmailContent & { correctedInvoices: string[] }
 
-/** Writes the email of one or more notifications. It leaves out what is no longer true, or no longer the reader's concern. */
+/** Writes the email for one or more notifications, omitting any that are outdated or no longer concern the recipient. */
 export async function newsLetter(
   sources: NotificationMailDependencies,
   queued: readonly NotificationContent[],
@@ -84,7 +84,7 @@ async function ordersAbout(
   if (typeof told.orderId === 'string') return ordersAt(connection, [orderKey(told.orderId)])
   if (!isForGuests(told)) return []
   const bought: string[] = []
-  // The reader may have bought since, and a till of 0.10.0 names no orders.
+  // The recipient may have bought tickets since, and a 0.10.0 till does not list the orders.
   for (const username of usernames)
     for (const { key } of await allUnder(connection, keyspace.purchase.prefix(username, told.eventId)))
       bought.push(keyspace.purchase.parts(key)?.[2] ?? '')
@@ -96,7 +96,7 @@ async function ordersAbout(
   )
 }
 
-/** Whether a reader without an order wants this news. The staff ask for theirs by giving an address. */
+/** Whether a recipient without an order wants this notification. Staff opt in by providing an address. */
 async function hasAskedFor({ connection }: NotificationMailDependencies, { is, eventId }: NotificationContent, usernames: readonly string[]) {
   if (typeof eventId !== 'string') return true
   if (is === 'reseated' || is === 'circular') return false
@@ -110,7 +110,7 @@ async function hasAskedFor({ connection }: NotificationMailDependencies, { is, e
   )
 }
 
-/** What the manager said when she called the performance off. A start that was corrected afterwards has no reason. */
+/** The reason that the manager gave for cancelling or postponing. A start time corrected afterwards has no reason. */
 function reasonFor({ inventories }: ReplicaState, { is, eventId }: NotificationContent): string[] {
   const { cancellation, postponement, start } = inventories.get(String(eventId))?.event?.value ?? {}
   const isPostponed = is === 'rescheduled' && postponement?.to === start
@@ -118,14 +118,14 @@ function reasonFor({ inventories }: ReplicaState, { is, eventId }: NotificationC
   return reason ? [reason] : []
 }
 
-/** What stays of a reservation or an invoice after a cancellation has a new price. */
+/** Whether a cancellation left only part of a reservation or an invoice, which then has a new total. */
 const isLessenedBy = ({ is, eventId }: NotificationContent, order: Order): boolean =>
   is === 'cancelled' &&
   order.status === 'reserved' &&
   keptLines(order).every(line => line.eventId !== eventId) &&
   keptLines(order).length > 0
 
-/** The news, what follows for the reader, and the performance with their seats. */
+/** The news, its consequences for the recipient, and the performance with their seats. */
 export async function blocksOf(
   sources: NotificationMailDependencies,
   { told, orders }: NotificationPart,
@@ -152,7 +152,7 @@ export async function blocksOf(
   }
 
   const kept = orders.flatMap(keptLines)
-  // A reservation runs out with all its dates.
+  // An expiring reservation affects all its dates.
   blocks.push(...(is === 'reservation-ends' ? parts.performances(kept) : parts.performance(eventId, kept)))
   if (is === 'circular') return [...blocks, text.whyCircular]
   for (const order of orders)

@@ -6,7 +6,7 @@ interface Linked {
   user: User
 }
 
-/** The record that stands for a username after any merges, followed by its doubles. Empty for an unknown username. */
+/** The record that a username resolves to after any merges, followed by its duplicates. Empty for an unknown username. */
 export async function linkedRecords(connection: Connection, username: string): Promise<Linked[]> {
   const all: Linked[] = []
   const usernames = new Set([username])
@@ -22,12 +22,12 @@ export async function linkedRecords(connection: Connection, username: string): P
   return kept ? [kept, ...all.filter(one => one !== kept)] : []
 }
 
-/** The usernames under which a person's subscriptions and notifications stand. A merge moves no key. */
+/** The usernames under which a person's subscriptions and notifications are stored. Merging does not move keys. */
 export async function linkedUsernames(connection: Connection, username: string): Promise<string[]> {
   const records = await linkedRecords(connection, username)
   return records.length > 0 ? records.map(({ user }) => user.username) : [username]
 }
 
-/** The record that has the person's address, which may be a double. */
+/** The record that has the person's address, which may be a merged duplicate. */
 export const addresseeAmong = (records: readonly Linked[]): User | undefined =>
   records.find(({ user }) => user.email && user.state === 'active')?.user

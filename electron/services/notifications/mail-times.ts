@@ -4,10 +4,10 @@ import type { MailTimes } from '../cancelling'
 import type { MailService } from '../mail'
 import { eventCauses } from './event-causes'
 
-/** One email serves all orders of a guest. That of a till of 0.10.0 names none. */
+/** One email covers all of a customer's orders. Emails queued by a 0.10.0 till do not list them. */
 const namedOrders = z.array(z.object({ orderIds: z.array(z.string()) })).catch([])
 
-/** Tells the telephone list when the news of a cancellation or a postponement goes out. */
+/** Provides the call list with the sending times of cancellation and postponement emails. */
 export const mailTimesBy =
   ({ mail, replica, clock }: Uses<'replica' | 'clock'> & { mail: MailService }): MailTimes =>
   async (event, orders) => {

@@ -7,19 +7,19 @@ import { type NotificationCause, hourMs, minuteMs } from './cause'
 /** The email that goes with one or more notifications. */
 export const newsMail = mailKind('news', z.array(news))
 
-/** The same for news that a till of 0.10.0 cannot word. It leaves this kind to the other tills. */
+/** Like `newsMail`, for news that release 0.10.0 has no text for. Its tills leave this kind to newer ones. */
 export const laterNewsMail = mailKind('later-news', z.array(news))
 const laterNews: readonly NotificationContent['is'][] = ['places-back', 'circular', 'refunded']
 
-/** This news stays true, so its email may wait for as long as the outbox lets it. */
+/** This news never becomes outdated, so its email may wait for as long as the outbox allows. */
 const lasting: readonly NotificationContent['is'][] = ['cancelled', 'refunded']
 const unhurriedMs = 365 * 24 * hourMs
 
-/** When a server takes only so many messages a day, a performance's guests go before its subscribers, and refunds last. */
+/** If the server has a daily limit, a performance's customers come first, then its subscribers, and refund notices last. */
 function neededByMs({ news: told, lapsesMs }: NotificationCause): number {
   if (told.is === 'refunded') return lapsesMs + unhurriedMs
   if (typeof told.start !== 'string' || told.orderId) return lapsesMs
-  // Guests who have not heard of a new date come on the old one.
+  // Customers who have not been told of the new date will turn up on the old one.
   const starts = told.is === 'rescheduled' ? [told.start, told.from] : [told.start]
   return Math.min(...starts.map(Date.parse)) + (isForGuests(told) && told.orderIds ? 0 : minuteMs)
 }

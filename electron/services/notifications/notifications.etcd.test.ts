@@ -32,7 +32,7 @@ const textsOf = async (username: string) =>
   (await serviceOf().list(username)).notifications.map(({ text }) => text)
 
 describe('a subscription', () => {
-  it('reaches a reader at another till by itself, in their language, and is marked as read there', async () => {
+  it('notifies a subscriber at another till automatically, in their language, and is marked as read there', async () => {
     await serviceOf().subscribe({ username: 'ben', eventId, limit: 219 })
     await look(notifierOf(tills.north, { hasTimers: true }))
     const service = serviceOf(tills.south)
@@ -49,7 +49,7 @@ describe('a subscription', () => {
     await inbox.return()
   })
 
-  it('is told once when the same call comes again, and again for a new limit', async () => {
+  it('notifies once when the same call is repeated, and again for a new limit', async () => {
     const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
     for (const [slot, limit] of [219, 219, 219, 216].entries()) {
       await service.subscribe({ username: 'ada', eventId, limit })
@@ -62,7 +62,7 @@ describe('a subscription', () => {
     ])
   })
 
-  it('says nothing of a limit that is passed already, until places have risen above it and fall again', async () => {
+  it('stays silent about a limit already passed, until availability rises above it and falls again', async () => {
     const [order, notifier] = [await sell(0), notifierOf(tills.north)]
     await look(notifier)
     await serviceOf().subscribe({ username: 'ada', eventId, limit: 219 })
@@ -76,7 +76,7 @@ describe('a subscription', () => {
     expect(await letters()).toMatchObject([{ text: expect.stringContaining('only 218 tickets left') }])
   })
 
-  it('to a sold-out event tells when places come back, and a waiting email says only what is so', async () => {
+  it('to a sold-out event notifies when places become available, and a pending email omits outdated news', async () => {
     await openHall(venue.keys, { eventId: 'tiny', rows: 1, blocks: [1] })
     const { selling, seller } = tills.north
     const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
@@ -105,7 +105,7 @@ describe('a subscription', () => {
     expect(await subjects()).toEqual(['ada Sold out'])
   })
 
-  it('says nothing after it has ended, and is refused for an unknown person or event', async () => {
+  it('stays silent after it has ended, and is refused for an unknown person or event', async () => {
     const [service, notifier] = [serviceOf(), notifierOf(tills.north)]
     await service.subscribe({ username: 'ada', eventId, limit: 219 })
     await look(notifier)
@@ -123,7 +123,7 @@ describe('a subscription', () => {
 })
 
 describe('old news', () => {
-  it('is a stored limit that was reached before; one that is reached later is told, also by the next till', async () => {
+  it('includes a stored limit that was already reached, but not one reached later, even after another till takes over', async () => {
     const stored = (username: string, limit: number) =>
       put(keyspace.notification.key(username, eventId), JSON.stringify({ v: 1, limit, active: true }))
     await write(stored('ada', 300), stored('ben', 218))
@@ -137,7 +137,7 @@ describe('old news', () => {
     expect((await told()).inbox).toEqual(['ben few-left'])
   })
 
-  it('is an event that has begun, and a reservation that has run out', async () => {
+  it('includes an event that has started and a reservation that has expired', async () => {
     await sell(0, 'ada')
     await tills.north.selling.reserve(tills.north.seller, {
       ...(await hold(1)),
@@ -149,7 +149,7 @@ describe('old news', () => {
     expect(await told()).toEqual(nothing)
   })
 
-  it('is what was due before a demo was made', async () => {
+  it('includes anything due before a demo was created', async () => {
     await sell(0, 'ada')
     pass(6.5 * dayMs)
     const { demo } = keyspace.config
@@ -160,7 +160,7 @@ describe('old news', () => {
   })
 })
 
-it('puts five reservations into one email, which leaves out one that has ended before it is sent', async () => {
+it('combines five reservations in one email, omitting one that ends before the email is sent', async () => {
   const { selling, seller } = tills.north
   const orders = []
   for (const slot of [0, 1, 2, 3, 4]) {
@@ -182,7 +182,7 @@ it('puts five reservations into one email, which leaves out one that has ended b
   expect(withCodes?.sort()).toEqual(orders.map(({ number }) => number))
 })
 
-it('tells a merged customer once, an erased one nothing, and one without an address in the application only', async () => {
+it('notifies a merged customer once, an erased one never, and one without an address in the application only', async () => {
   for (const [slot, buyer] of ['ada', 'ben', 'cara'].entries()) {
     await write(person(buyer))
     await sell(slot, buyer)
@@ -202,7 +202,7 @@ describe('after a merge', () => {
   const merge = () =>
     write(person('ada', { email: undefined, doubles: ['ben'] }), person('ben', { mergedInto: 'ada' }))
 
-  it('the email goes to the double’s address if the customer has none', async () => {
+  it('the email goes to the duplicate’s address if the customer has none', async () => {
     await sell(0, 'ada')
     await merge()
     pass(6.5 * dayMs)
@@ -210,7 +210,7 @@ describe('after a merge', () => {
     expect(await told()).toEqual({ inbox: ['ada soon'], mails: ['ben'] })
   })
 
-  it('the customer has the double’s notifications, and is not told them again', async () => {
+  it('the customer has the duplicate’s notifications, and does not receive them again', async () => {
     const { selling, seller } = tills.north
     await selling.reserve(seller, { ...(await hold(0)), buyer: 'ben', until: fromNow(3 * dayMs) })
     pass(2.5 * dayMs)
@@ -222,7 +222,7 @@ describe('after a merge', () => {
     expect(await serviceOf().list('ada')).toMatchObject({ notifications: [{ isRead: true }] })
   })
 
-  it('the customer sees, changes and ends the double’s subscription', async () => {
+  it('the customer can see, change and end the duplicate’s subscription', async () => {
     const service = serviceOf()
     await service.subscribe({ username: 'ben', eventId, limit: 5 })
     await merge()
@@ -236,7 +236,7 @@ describe('after a merge', () => {
   })
 })
 
-it('asks the cluster nothing while nothing changes, and nothing at all while another till is on duty', async () => {
+it('makes no cluster requests while nothing changes, and none at all while another till is on duty', async () => {
   await serviceOf().subscribe({ username: 'ada', eventId, limit: 3 })
   await tills.north.selling.reserve(tills.north.seller, {
     ...(await hold(0)),

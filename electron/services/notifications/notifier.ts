@@ -12,9 +12,9 @@ import { followSilentTills, type SilentTillsOptions } from './silent-tills'
 import { followSubscribers } from './subscribers'
 import { followTroubles, type PrinterMonitor, paperTroubles, venueTroubles } from './troubles'
 
-/** A round looks at what this till has in memory. It asks the cluster only about what has changed or is due. */
+/** Each round works from this till's memory, and queries the cluster only for items that have changed or are due. */
 const roundEveryMs = 10_000
-/** Changes that follow each other within this time get one look. */
+/** Debounce interval for changes. */
 const afterChangeMs = 500
 const atOnce = Number.NEGATIVE_INFINITY
 
@@ -23,19 +23,19 @@ interface NotifierOptions extends SilentTillsOptions, Uses<'connection' | 'log'>
 }
 
 /**
- * Of the running tills that can notify, the one with the lowest id does. That only saves work: if two think so, their
- * transactions decide. No till is on duty while generated data is still arriving.
+ * The running till with the lowest id among those that can notify is on duty. This is only an optimisation: if two tills
+ * both act, their transactions prevent duplicates. No till is on duty while generated data is still being loaded.
  */
 function isOnDuty(state: ReplicaState, terminalId: string): boolean {
   if (settingOf(state, 'populate') || settingOf(state, 'demo')?.users.length === 0) return false
-  // A till of 0.10.0 knows only a part of the news.
+  // A 0.10.0 till supports only some kinds of news.
   return ![...state.presences].some(
     ([other, { notifies, level: formatVersion = 0 }]) =>
       notifies && formatVersion >= formatVersions.changes && other < terminalId,
   )
 }
 
-/** Finds what people are to be told, and tells them. */
+/** Detects due notifications and delivers them. */
 export function createNotifier(options: NotifierOptions): BackgroundJob {
   const { replica, clock, terminalId, paper } = options
   const deliver = createDeliver(options)
@@ -76,7 +76,7 @@ export function createNotifier(options: NotifierOptions): BackgroundJob {
       const isRound = clock.monotonic() >= roundAtMs - afterChangeMs
       if (isRound) roundAtMs = clock.monotonic() + roundEveryMs
       await lookAt(isRound ? 'round' : 'limits').catch((error: unknown) => {
-        // What was in memory may be half updated, so the next round begins from what is stored.
+        // The in-memory state may be half updated, so the next round reloads it from the cluster.
         venue = undefined
         throw error
       })

@@ -52,7 +52,7 @@ async function guests() {
 interface Trigger {
   title: string
   kind: string
-  /** Who hears of it, and who of them gets an email. */
+  /** Who is notified, and which of them get an email. */
   hears?: string[]
   mailed?: string[]
   paper?: PrinterMonitor
@@ -142,7 +142,7 @@ const triggers: Trigger[] = [
     async before() {
       await guests()
       await refund(await sell(9, 'cashier'))
-      // The refund is old news by then.
+      // By then the refund is too old to trigger a notification.
       pass(4 * dayMs)
     },
     async cause() {
@@ -175,7 +175,7 @@ const triggers: Trigger[] = [
     kind: 'reseated',
     async before() {
       const { halls, selling, seller } = tills.north
-      // The performance is tomorrow, and must not be soon yet.
+      // The performance is tomorrow, and its reminder must not be due yet.
       pass(-dayMs)
       await putOnSale(tills.north, 'hamlet', await publishPlan(halls, gridPlan({ rows: 3, seats: 4 })))
       for (const [slot, buyer] of [
@@ -255,9 +255,9 @@ const triggers: Trigger[] = [
 ]
 
 it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
-  '%s, once, whichever till dies',
+  '%s, once, whichever till crashes',
   async (_title, { kind, hears = both, mailed = hears, paper, before, cause }) => {
-    // Only a till's own printer is known to it, so there the same till starts again and again.
+    // A till only sees its own printer, so the printer case restarts the same till each time.
     const [north, south, request] = [
       tills.north,
       paper ? tills.north : tills.south,
@@ -271,7 +271,7 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
 
     await cause()
     if (hears !== both) {
-      // A trouble has to last.
+      // Problems are only reported once they have persisted.
       await look(...deaths, ...survivors)
       pass(11 * minuteMs)
     }
@@ -296,7 +296,7 @@ async function fallSilent(notifier = notifierOf(tills.north)) {
   }
 }
 
-it('tells nobody that a replaced computer is off line', async () => {
+it('does not report a replaced computer as offline', async () => {
   await fallSilent(notifierOf(tills.north, replaced))
   expect(await told()).toEqual({ inbox: [], mails: [] })
 })
@@ -322,7 +322,7 @@ it('takes the notice off the screen when the computer is replaced', async () => 
   expect(await service.list('cashier')).toMatchObject({ notifications: [{ isRead: true }] })
 })
 
-it('does not show the notice for a moment to somebody who signs in after the till is back', async () => {
+it('does not flash the notice at a user who signs in after the till is back', async () => {
   await fallSilent()
   await write(beat())
   const inboxes = serviceOf().follow('cashier', undefined)

@@ -18,14 +18,14 @@ interface Reminder extends TimedCause {
   isTold?: boolean
 }
 
-/** Reminds buyers of their reservations and pending payments. It reads an open order once, and when it has changed. */
+/** Reminds buyers of their reservations and pending payments. Reads each open order once, and again whenever it changes. */
 export function followOpenOrders({ connection, replica }: Uses<'connection' | 'replica'>, deliver: Deliver) {
-  /** By the order's key. */
+  /** Keyed by order key. */
   const open = new Map<string, Reminder[]>()
   const changed = new Set<string>()
   let waitForCards: string[] | undefined
 
-  /** Each till's ledger names the orders that wait for its card device. */
+  /** Each till's `ledger:` key lists the orders waiting for its card terminal. */
   const readAllSequences = async () => {
     const keys: string[] = []
     for await (const { kvs } of connection.pages(keyspace.ledger.prefix()))

@@ -3,10 +3,10 @@ import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { aheadMs, freshForMs, minuteMs, type TimedCause } from './cause'
 
-/** A card payment that takes longer than this is no longer one that the customer is just making. */
+/** A card payment that takes longer than this is assumed to be stuck. */
 const cardTakesMs = 2 * minuteMs
 
-/** What the buyer of an order is to hear if the order stays as it is. */
+/** The notifications due to an order's buyer, assuming that the order does not change. */
 export function orderCauses(order: Order): TimedCause[] {
   const { orderId, number, status, invoice, reservedUntil: until, currency } = order
   const [line] = order.lines
@@ -31,7 +31,7 @@ export function orderCauses(order: Order): TimedCause[] {
       },
     ]
   }
-  // A reservation with a deposit does not run out.
+  // A reservation with a deposit does not expire.
   if (until === undefined || depositedMinor(order) > 0) return []
   return [
     {
@@ -48,6 +48,6 @@ export function orderCauses(order: Order): TimedCause[] {
   ]
 }
 
-/** A day before a term ends, or half way through a short one. */
+/** A day before the deadline, or halfway through a short period. */
 const remindedMs = (from: string, until: string): number =>
   Math.max(Date.parse(until) - aheadMs, (Date.parse(from) + Date.parse(until)) / 2)

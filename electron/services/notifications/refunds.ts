@@ -9,10 +9,10 @@ import { freshForMs, isDue, minuteMs, type TimedCause } from './cause'
 import { forAll, type Tell } from './deliver'
 import { guestsOf, ordersAt } from './guests'
 
-/** Money that is due for a shorter time is being paid out, and the guest hears only of that. */
+/** A refund that has been due for less than this is probably being paid out, so the customer is only notified of the payout. */
 const payingOutMs = 10 * minuteMs
 
-/** The tickets that these refunds took back. */
+/** The tickets returned in these refunds. */
 export function refundedLines(order: Order, refundIds: readonly string[]): TicketLine[] {
   if (order.status === 'void') return order.lines
   const kept = keptLines(order)
@@ -21,11 +21,11 @@ export function refundedLines(order: Order, refundIds: readonly string[]): Ticke
     .flatMap(place => order.lines.find(line => isSamePlace(line, place) && !kept.includes(line)) ?? [])
 }
 
-/** The cancellation's own letter names this money. */
+/** The cancellation email already mentions this refund. */
 const isToldWithCancellation = (order: Order, refund: Refund): boolean =>
   isCalledOff(order, refund) && !refund.postponedEventId && !refund.dueSince
 
-/** One cause for all the money that a step has given back, and one for all that it has left due. */
+/** One cause for all the refunds that a step has paid, and one for all those it has left due. */
 export function refundCauses(order: Order): TimedCause[] {
   const { orderId, number, currency } = order
   const refunds = order.refunds.filter(
@@ -55,10 +55,10 @@ export function refundCauses(order: Order): TimedCause[] {
   })
 }
 
-/** Tells guests of money that goes back to them, whichever till or program gave it. */
+/** Notifies customers of refunds made by any till or integration. */
 export function followRefunds({ connection, replica }: Uses<'connection' | 'replica'>, tell: Tell) {
   const changedSince = followSteps(connection)
-  /** By the order's id. */
+  /** Keyed by order id. */
   const untold = new Map<string, { order: Order; causes: TimedCause[] }>()
   let hasChanges = true
 

@@ -3,7 +3,7 @@ import { createInboxes, type Inboxes } from './inboxes'
 import { createStopping, type Stopping } from './stopping'
 import { createSubscriptions, type Subscriptions } from './subscriptions'
 
-/** What people do with their notifications. The caller decides whose `username` may be named. */
+/** Lets people read and manage their notifications. The caller is responsible for authorising `username`. */
 export interface Notifications extends Inboxes, Subscriptions, Stopping, Circulars {}
 
 export function createNotifications(options: CircularOptions): Notifications {

@@ -3,14 +3,17 @@ import type { Uses } from '../../terminal/uses'
 import { isShutOut, type RevocationSource } from './shut-out'
 import type { ProblemNotification } from './troubles'
 
-/** A till that is closed ends its presence at once. That of a till that falls silent outlasts its last beat by more. */
+/**
+ * A till that shuts down cleanly removes its presence immediately. If a till drops out, its presence outlives its last
+ * heartbeat by more than this.
+ */
 const silentForMs = 7_000
 
 export type SilentTillsOptions = RevocationSource & Uses<'clock' | 'terminalId'>
 
 /**
- * Notices the tills that went without being closed. Every till does this, because the one on duty may be the one that
- * goes. They all saw the same last beat, so they derive the same id.
+ * Detects tills that went offline without shutting down. Every till does this, because the till on duty may be the one
+ * that fails. They all saw the same last heartbeat, so they derive the same id.
  */
 export function followSilentTills(options: SilentTillsOptions) {
   const { replica, clock, terminalId: own } = options
@@ -33,7 +36,7 @@ export function followSilentTills(options: SilentTillsOptions) {
 
   return {
     note({ anew, presences }: Touched): void {
-      // After a gap in the watch, nobody knows how a till went.
+      // After a gap in the watch, there is no way to know how a till went offline.
       if (anew) lastBeats.clear()
       for (const terminalId of presences) hear(terminalId)
     },

@@ -11,8 +11,8 @@ import { venueTroubles } from './troubles'
 import { circularOf } from './wording'
 
 /**
- * A piece of news with today's figures, or undefined if it has been overtaken. An email may wait for days.
- * @param orders those that the news is about, as they stand now
+ * Updates a news item with current figures, or returns undefined if it is obsolete. An email can be pending for days.
+ * @param orders the current state of the orders concerned
  */
 export function asItIsNow(
   state: ReplicaState,
@@ -65,7 +65,7 @@ export function asItIsNow(
     case 'rescheduled':
       return among(causes, 'start', 'from')
     case 'circular': {
-      // What was written before a cancellation, a new start or the evening itself is out of date after it.
+      // A message is outdated once the performance has since been cancelled, been rescheduled or ended.
       const writtenMs = Date.parse(circularOf(state, told)?.at ?? '')
       const overMs = cancellation ? Date.parse(cancellation.at) : endMsOf(event)
       return onlyIf(start === told.start && (writtenMs >= overMs || (!cancellation && nowMs < overMs)))

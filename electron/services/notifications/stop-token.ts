@@ -6,7 +6,10 @@ import type { Uses } from '../../terminal/uses'
 import type { EmailContent, MailRecipient } from '../mail'
 import { ensureCollectSecret } from '../orders'
 
-/* A token is `<mailing>.<username>.<time>.<signature>`. It stops that mailing for that person, and opens nothing. */
+/*
+ * A token is `<mailing>.<username>.<time>.<signature>`. It unsubscribes that person from that mailing and grants no other
+ * access.
+ */
 
 export const stopPath = '/unsubscribe/'
 
@@ -15,7 +18,7 @@ function signatureOf(state: ReplicaState, signed: string): string | undefined {
   return secret && createHmac('sha256', secret).update(`stop ${signed}`).digest('hex').slice(0, 24)
 }
 
-/** What a letter needs that is not about an order: why it came, and how its reader stops it. */
+/** The extra fields for an email that is not about an order: why it was sent and how to unsubscribe. */
 export async function stoppable(
   sources: Uses<'connection' | 'replica' | 'clock'>,
   kind: Mailing,
@@ -31,7 +34,7 @@ export async function stoppable(
   return { why: catalogues[language].guestMailText.why[kind], stop: { token, path: stopPath + token } }
 }
 
-/** Undefined for a token that this venue has not made. */
+/** Undefined for a token that this venue did not issue. */
 export function readToken(state: ReplicaState, token: string) {
   const [, signed = '', named, who = '', signature] = /^((\w+)\.([\w-]+)\.\w+)\.(\w{24})$/.exec(token) ?? []
   const [kind, right] = [mailing.safeParse(named).data, signatureOf(state, signed)]

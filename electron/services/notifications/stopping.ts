@@ -13,17 +13,23 @@ import { readToken } from './stop-token'
 import type { Subscriptions } from './subscriptions'
 import { languageOf } from './wording'
 
-/** Starts and stops the emails that are not about an order. */
+/** Manages opting in to and out of emails that are not about an order. */
 export interface Stopping extends Service<'notifications', 'setAddress' | 'setSalesMail'> {
-  /** What a letter's token would stop, in whose language. For a wrong token: no `kind`, and the venue's language. */
+  /**
+   * The mailing that a token unsubscribes from, and the recipient's language. An invalid token gives no `kind` and the
+   * venue's language.
+   */
   aboutToken(token: string): Promise<{ kind: Mailing | undefined; language: Language }>
-  /** Stops what a letter's token names. A wrong token does nothing. */
+  /** Unsubscribes from the mailing named in an email's token. An invalid token is ignored. */
   stop(token: string): Promise<void>
-  /** The same, once. Every till reads the mailbox, and an old reply must not end what was asked for since. */
+  /**
+   * Like `stop`, but only once per token. Every till reads the mailbox, and an old reply must not cancel a newer
+   * subscription.
+   */
   stopByReply(token: string): Promise<void>
 }
 
-/** Whether a promoter's sales go to them by email. Undefined for anybody else. */
+/** Whether a promoter receives sales reports by email. Undefined for other users. */
 export async function getsSalesMail(connection: Connection, username: string): Promise<boolean | undefined> {
   const [person] = await linkedRecords(connection, username)
   return person && presenterIn(person.user) !== undefined ? !person.user.stopsSalesMail : undefined
@@ -62,7 +68,7 @@ export function createStopping(
     setSalesMail: (by, { username, isWanted }) =>
       change(by, username, { stopsSalesMail: !isWanted || undefined }),
     async aboutToken(token) {
-      // Without the cluster, the venue's language will do.
+      // Fall back to the venue's language if the cluster is unreachable.
       const person = await read(token).catch(() => undefined)
       return {
         kind: readToken(replica.state, token)?.kind,

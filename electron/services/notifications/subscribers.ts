@@ -13,17 +13,18 @@ interface EventSubscriber {
   username: string
   value: StoredSubscription
   modRevision: number
-  /** It needs no further look, until the key changes. */
+  /** No further check is needed until the key changes. */
   isDone: boolean
-  /** The places that were left when this till first looked at it. */
+  /** The number of places left when this till first checked the subscription. */
   leftAtFirst?: number
 }
 
 /**
- * What a subscriber hears at this number of places, and how their subscription changes.
+ * The notification due to a subscriber at this availability, and the resulting change to their subscription.
  *
- * A limit is not armed if it was passed when it was set, or comes from an import or an earlier release. It counts once
- * a till has seen more places, and the next sale stores that, so that whichever till sees the limit reached tells it.
+ * A limit starts unarmed if it was already passed when set, or came from an import or an earlier release. It applies once
+ * a till has seen availability above it. The next sale stores the armed state, so that any till can notify when the limit
+ * is reached.
  */
 function nextFor(
   { limit, active, isArmed, waitsForPlaces }: StoredSubscription,
@@ -41,7 +42,10 @@ function nextFor(
 
 export type Subscribers = ReturnType<typeof followSubscribers>
 
-/** Keeps the subscriptions by event, and tells each subscriber when places have fallen to their limit, or come back. */
+/**
+ * Indexes subscriptions by event, and notifies each subscriber when availability falls to their limit or places become
+ * available again.
+ */
 export function followSubscribers({ connection, replica }: Uses<'connection' | 'replica'>, deliver: Deliver) {
   const byEvent = new Map<string, Map<string, EventSubscriber>>()
   const changedKeys = new Set<string>()
@@ -104,7 +108,7 @@ export function followSubscribers({ connection, replica }: Uses<'connection' | '
 
   return {
     of: (eventId: string): Iterable<string> => byEvent.get(eventId)?.keys() ?? [],
-    /** @returns whether there is something to look at */
+    /** @returns whether anything needs checking */
     note({ subscriptions, events }: Touched): boolean {
       for (const key of subscriptions) changedKeys.add(key)
       for (const eventId of events) if (byEvent.has(eventId)) changedEvents.add(eventId)

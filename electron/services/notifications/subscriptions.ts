@@ -17,28 +17,31 @@ interface Whose {
   eventId: string
 }
 
-/** A person's subscriptions include those of their doubles. Where both have one to an event, their own is shown. */
+/**
+ * A person's subscriptions include those of their merged duplicates. If both subscribe to an event, the person's own
+ * subscription is shown.
+ */
 export interface Subscriptions {
   /**
-   * Subscribes a person to an event, or changes their limit. Asking again changes nothing. A limit that is passed
-   * already counts only after more places have been free. If the event is sold out, they hear when places come back.
-   * @throws Refusal `NOT_FOUND` for a person who is not active, or an event that is a draft or over; `EDITED_MEANWHILE`
+   * Subscribes a person to an event, or changes their limit. Idempotent. A limit that is already passed only applies once
+   * availability has risen above it. If the event is sold out, they are notified when places become available.
+   * @throws Refusal `NOT_FOUND` if the person is inactive, or the event is a draft or has ended; `EDITED_MEANWHILE`
    */
   subscribe(request: Whose & { limit?: number | undefined }): Promise<Subscription>
   unsubscribe(whose: Whose): Promise<void>
   unsubscribeAll(username: string): Promise<void>
-  /** Those to events that are not over, the next event first. */
+  /** Subscriptions to events that have not ended, soonest first. */
   subscriptionsOf(username: string): Promise<Subscription[]>
 }
 
-/** The places that a limit is compared with. Those in baskets count as left, because they often come back. */
+/** The number of places that a limit is compared with. Places in baskets count as available, because they are often released. */
 export function placesLeft(state: ReplicaState, eventId: string): number {
   const inventory = state.inventories.get(eventId)
   const { left = 0, held = 0 } = (!inventory?.unloaded && eventRow(inventory)) || {}
   return left + held
 }
 
-/** Whether places are free that the waiting list will not take. */
+/** Whether more places are available than the waiting list needs. */
 export function hasPlacesForAll(state: ReplicaState, eventId: string): boolean {
   let left = placesLeft(state, eventId)
   for (const { count, orderId } of waitingListAt(state, eventId)) if (!orderId && count <= left) left -= count
@@ -71,7 +74,7 @@ export function createSubscriptions({
         const before = kv && shown(event, keyspace.notification.edit(kv))
         const left = placesLeft(replica.state, eventId)
         const isSoldOut = event.status === 'on-sale' && left === 0
-        // A limit that was told waits again only if places have come back since.
+        // A limit that has already triggered is re-armed only if places have since become available.
         const waitsAgain = isSoldOut ? !before?.waitsForPlaces : before?.isReached && left > (limit ?? 0)
         if (before && before.limit === limit && !waitsAgain && surplus.length === 0) return before
         const wanted: StoredSubscription = {

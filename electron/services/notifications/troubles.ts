@@ -8,15 +8,15 @@ import { dayAt } from '../../terminal/venue-day'
 import { aheadMs, type NotificationCause, minuteMs } from './cause'
 import { type Deliver, forAll } from './deliver'
 
-/** Something that is wrong now. */
+/** A current problem. */
 export interface ProblemNotification extends Pick<NotificationCause, 'id' | 'news'> {
-  /** Stays the same while the trouble lasts. Default: its `id`. */
+  /** Stays the same for as long as the problem lasts. Defaults to `id`. */
   about?: string
-  /** Asked just before anybody is told. */
+  /** Checked just before anyone is notified. */
   isStillSo?(): Promise<boolean>
 }
 
-/** The lowest role that hears of a trouble, and how long the trouble must last: most are mended at once. */
+/** The lowest role notified of each problem, and how long it must persist first, since most are fixed straight away. */
 const rules: Partial<Record<NotificationCause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>> = {
   'paper-out': { role: 'cashier', afterMs: minuteMs },
   'till-offline': { role: 'cashier', afterMs: minuteMs },
@@ -24,7 +24,7 @@ const rules: Partial<Record<NotificationCause['news']['is'], { role: Exclude<Rol
   'backup-old': { role: 'admin', afterMs: 10 * minuteMs },
 }
 
-/** Tells the staff of the troubles that last. Cashiers hear of them on their screens only. */
+/** Notifies staff of persistent problems. Cashiers are only notified on screen. */
 export function followTroubles({ replica, clock }: Uses<'replica' | 'clock'>, deliver: Deliver) {
   let known = new Map<string, { sinceMs: number; isTold: boolean }>()
   return {
@@ -55,7 +55,7 @@ export interface PrinterMonitor {
   look(): Promise<PrintStatus['printer']>
 }
 
-/** The first job that found no paper names the cause, also after a restart. */
+/** The cause is identified by the first job that ran out of paper, even after a restart. */
 export function paperTroubles(paper: PrinterMonitor, terminalId: string, today: string): ProblemNotification[] {
   const { printer, jobs } = paper.desk.current
   if (printer.state !== 'out-of-paper') return []
@@ -72,7 +72,7 @@ export function paperTroubles(paper: PrinterMonitor, terminalId: string, today: 
   ]
 }
 
-/** Shifts and backups, by the rules of the checks before the doors open. A demo needs no backup. */
+/** Finds problems with shifts and backups, using the same rules as the pre-opening checks. A demo needs no backup. */
 export function venueTroubles(state: ReplicaState, nowMs: number): ProblemNotification[] {
   const demo = settingOf(state, 'demo')
   const today = dayAt(state, nowMs)

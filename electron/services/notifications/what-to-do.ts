@@ -16,7 +16,7 @@ import { hasKey } from '../../terminal/shops'
 import type { Uses } from '../../terminal/uses'
 import { otherDatesOf } from '../orders'
 
-/** The paragraphs that tell a guest what a piece of news means for the money of their orders, and what they can do. */
+/** The paragraphs that explain to a customer how a news item affects the money for their orders, and what they can do. */
 export function whatToDo(
   sources: Uses<'replica' | 'clock'>,
   told: NotificationContent,
@@ -25,7 +25,7 @@ export function whatToDo(
 ): string[] {
   const { guestMailText: text, newsText, format } = catalogues[language]
   const { state } = sources.replica
-  /** A shop took the order's money, so it is the one to give it back. */
+  /** If a shop took the payment, the shop must refund it. */
   const isPaidAtShop = (order: Order) => order.payments.some(payment => hasKey(state, shopThatTook(order, payment)))
   const money = ({ currency }: Order, refunds: readonly Pick<Refund, 'amountMinor'>[]) =>
     format.formatMoney(sum(refunds.map(refund => refund.amountMinor)), currency)
@@ -37,18 +37,18 @@ export function whatToDo(
       if (paysOtherDate(order, refund)) return text.otherDate(money(order, [refund]))
       if (refund.method === 'donation') return text.donated(money(order, [refund]))
       if (refund.method === 'agency') return text.byAgency(money(order, [refund]), order.sellerName)
-      // Of the refunds that share a new card, the first has its whole sum.
+      // When refunds share a new gift card, the first one carries the card's full amount.
       const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === refund.reference)
       return isOnNewCard ? newGift : text.ways[wayBack(refund).method](money(order, [refund]))
     })
   const choices = (event: Event) =>
     text.choices[otherDatesOf(sources, event).length > 0 ? 'withDate' : 'withoutDate']
 
-  /** Each function gives what is so for one order, and what to do about it. */
+  /** Each function returns the facts about one order, and advice on what to do. */
   type Told = { facts: string[]; advice?: string | undefined }
 
   function cancelled(order: Order, event: Event): Told {
-    // The cancellation has not reached this order yet.
+    // The cancellation has not been applied to this order yet.
     const kept = keptLines(order).filter(line => line.eventId === event.eventId)
     if (kept.length > 0 && order.status !== 'sold') return { facts: [text.unsettled(order.number)] }
     const refunds = lossesAt(order, event)
@@ -91,7 +91,7 @@ export function whatToDo(
     ].flatMap(sentence => sentence || [])
   }
 
-  /** A start that was only corrected gives no right to the money. */
+  /** Merely correcting the start time does not entitle the customer to a refund. */
   function rescheduled(order: Order, event: Event): Told {
     const lines = mayGiveUp(order, event, sources.clock.now())
     const amountMinor = lines.length > 0 ? calledOffMinor(order, lines) : 0
@@ -129,7 +129,7 @@ export function whatToDo(
     return { facts, advice: isShops ? text.askShop : isDue ? text.askBoxOffice : undefined }
   }
 
-  /** The staff may have printed the new tickets before this letter goes out. */
+  /** Staff may have printed the new tickets before this email is sent. */
   function reseated(order: Order, { eventId }: NewsOf<'reseated'>): Told {
     const isReplaced = keptLines(order).some(line => {
       const { issue } = movesOf(order, line).at(-1) ?? {}
@@ -148,7 +148,7 @@ export function whatToDo(
     if (told.is === 'rescheduled' && event) return rescheduled(order, event)
     return told.is === 'reseated' && order.status === 'sold' ? reseated(order, told) : []
   })
-  // Each piece of advice stands once, after the orders that it is for.
+  // Each piece of advice appears once, after the orders that it applies to.
   return [...new Set(all.map(item => item.advice))].flatMap(advice => [
     ...all.flatMap(item => (item.advice === advice ? item.facts : [])),
     ...(advice ? [advice] : []),

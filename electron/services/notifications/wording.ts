@@ -5,14 +5,14 @@ import type { NotificationContent, NewsOf } from '#shared/notifications/news'
 import { keyspace } from '../../data/keyspace'
 import { keptOf, type ReplicaState, settingOf, venueOf } from '../../data/replica'
 
-/** The language that a person has chosen, or else that of the venue's tickets. */
+/** The person's chosen language, falling back to the venue's ticket language. */
 export const languageOf = (state: ReplicaState, chosen: string | undefined): Language =>
   knownLanguage(chosen) ?? languageFor('tickets', settingOf(state, 'venue')?.languages)
 
 export const circularOf = (state: ReplicaState, { eventId, circularId }: NewsOf<'circular'>) =>
   keptOf(state, keyspace.circular).get(keyspace.circular.key(eventId, circularId))
 
-/** Puts news into the words of a language. Times are on the venue's clock. */
+/** Renders news in the given language. Times are in the venue's time zone. */
 export function wordingIn(state: ReplicaState, language: Language) {
   const { newsText: text, format } = catalogues[language]
   const named = namesIn(language, settingOf(state, 'venue')?.languages?.names ?? [])

@@ -4,13 +4,13 @@ import type { Uses } from '../../terminal/uses'
 import { dayAt } from '../../terminal/venue-day'
 
 export interface Narrowing {
-  /** How many purchases of each buyer are read. */
+  /** The maximum number of purchases to read per buyer. */
   limit?: number
   /** The year of the sale or of its performance. */
   year?: string | undefined
 }
 
-/** The orders of these buyers, the latest first. */
+/** The orders of these buyers, newest first. */
 export async function boughtBy(
   { connection, replica: { state } }: Uses<'connection' | 'replica'>,
   usernames: readonly string[],
@@ -27,7 +27,7 @@ export async function boughtBy(
     year: 'numeric',
     timeZone: venueOf(state)?.timeZone ?? 'UTC',
   })
-  /** The screens date a sale by the calendar, and a performance by its business day. */
+  /** The UI dates a sale by calendar day, and a performance by business day. */
   function isInYear(key: string, soldAt: string): boolean {
     if (!year || years.format(Date.parse(soldAt)) === year) return true
     const start = state.inventories.get(purchase.parts(key)?.[1] ?? '')?.event?.value.start

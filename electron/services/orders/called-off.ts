@@ -7,7 +7,7 @@ import { keptLines } from '#shared/orders/order-rules'
 import type { Uses } from '../../terminal/uses'
 import { orderIn, orderKey } from './read'
 
-/** What an order's page says of its cancelled and postponed performances. */
+/** The details of cancelled and postponed performances shown on an order's page. */
 export async function calledOffIn(
   { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
   order: Order,
@@ -45,8 +45,8 @@ export async function calledOffIn(
 }
 
 /**
- * The other dates that are on sale, the next first: of the same production, or of its name.
- * @param order if it is a blank without a place, the performance's own new date counts too, and comes first
+ * Other dates on sale for the same production or with the same name, soonest first.
+ * @param order if this is a manual ticket without a place, the performance's own new date is included, and listed first
  */
 export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, original: Event, order?: Order) {
   const hadNoPlace = order !== undefined && unplaced(order).length > 0

@@ -6,12 +6,12 @@ import { claimKey } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { allOrders } from './read'
 
-/** A search is repeated after this time, because a recovery may have brought orders back. */
+/** Search results expire after this time, because a recovery may have restored orders. */
 const searchLastsMs = 3_600_000
 
 /**
- * Finds the ids of the orders that lost these places of cancelled events. Their claims are gone, so all orders are
- * searched once for all such events, and the result is remembered.
+ * Finds the ids of the orders that had these places at cancelled events. Their claims are gone, so all orders are scanned
+ * once for all such events, and the result is cached.
  */
 export function createCancelledSeats({
   connection,
@@ -27,7 +27,7 @@ export function createCancelledSeats({
       where: kv => names.some(name => kv.value.includes(name)),
     })) {
       const lost = events.flatMap(event => lossesAt(order, event)).flatMap(({ lines }) => lines)
-      // The cancellation may not have reached this order yet.
+      // The cancellation may not have been applied to this order yet.
       for (const key of [...lost, ...keptLines(order)].map(claimKey))
         owners.set(key, [order.orderId, ...(owners.get(key) ?? [])])
     }

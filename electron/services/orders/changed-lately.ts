@@ -6,9 +6,9 @@ import { trailEnds } from './trail'
 const readAtOnce = 200
 
 /**
- * Finds the orders on which a step was taken, such as a refund, in the tills' audit trails. Unlike a watch, it also
- * finds what happened before this till started.
- * @returns a function that gives the keys of those that have changed since `sinceMs` and since its last call
+ * Searches the tills' audit trails for orders changed by a step, such as a refund. Unlike a watch, this also finds
+ * changes made before this till started.
+ * @returns a function that returns the keys of the orders changed since `sinceMs` and since its last call
  */
 export function followSteps(connection: Connection): (sinceMs: number) => Promise<Set<string>> {
   let seen = new Map<string, number>()
@@ -20,7 +20,7 @@ export function followSteps(connection: Connection): (sinceMs: number) => Promis
       const keyAt = (n: number) => keyspace.audit.key(terminalId, auditPart(Math.max(n, first)))
       for (let after = end + 1; after > first; after -= readAtOnce) {
         const { kvs } = await connection.range(keyAt(after - readAtOnce), keyAt(after))
-        // Most records are sales, which need not be parsed. The page's first one shows how old the page is.
+        // Most records are sales and need no parsing. The first record is always parsed, to date the page.
         const records = kvs
           .filter(({ value }, n) => n === 0 || value.includes('"operationId"'))
           .map(({ value }) => keyspace.audit.decode(value))

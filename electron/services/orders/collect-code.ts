@@ -9,10 +9,10 @@ import type { Uses } from '../../terminal/uses'
 
 const setting = keyspace.config.collectSecret
 
-/** Eight letters and digits: too many to guess, and few enough to type. */
+/** Eight letters and digits: long enough to be unguessable, and short enough to type. */
 const endBytes = 5
 
-/** Makes the venue's secret for these codes, unless the venue has one. @throws ClusterFailure */
+/** Creates the venue's secret for collection codes if it does not exist. @throws ClusterFailure */
 export async function ensureCollectSecret({ connection, replica }: Uses<'connection' | 'replica'>) {
   if (settingOf(replica.state, 'collectSecret')) return
   const value = setting.encode({ collectSecret: randomBytes(32).toString('base64url') })
@@ -24,8 +24,8 @@ export async function ensureCollectSecret({ connection, replica }: Uses<'connect
 }
 
 /**
- * The code that collects an order at the kiosk, such as `T03-000123-K7QXM2AB`. Its end follows from the order's id and
- * the venue's secret, so whoever reads an order cannot work it out.
+ * The code for collecting an order at the kiosk, such as `T03-000123-K7QXM2AB`. The suffix is derived from the order id
+ * and the venue's secret, so it cannot be worked out from the order alone.
  */
 export function collectCode({ replica }: Uses<'replica'>, { number, orderId }: Order): string {
   const { collectSecret } = found(settingOf(replica.state, 'collectSecret'), 'record', setting.key())

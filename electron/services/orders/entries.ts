@@ -24,7 +24,7 @@ const eventsOf = ({ replica: { state } }: DoorEntryDependencies, { lines }: Orde
     eventId => state.inventories.get(eventId)?.event?.value ?? [],
   )
 
-/** What the doors have recorded of an order's tickets that came, day by day. */
+/** The daily door records for an order's admitted tickets. */
 export function readEntries(reading: DoorEntryDependencies, order: Order): Promise<Entered[]> {
   const dayOf = (at: number) => dayNumber(dayAt(reading.replica.state, at))
   const prefixes = eventsOf(reading, order).flatMap(({ eventId, start, end = start }) => {
@@ -40,7 +40,7 @@ export function readEntries(reading: DoorEntryDependencies, order: Order): Promi
   return entriesUnder(reading, prefixes.slice(-maxOps))
 }
 
-/** What they recorded on the nights that the order's performances were postponed from. */
+/** The door records from the original dates of the order's postponed performances. */
 export function readEarlierEntries(reading: DoorEntryDependencies, order: Order): Promise<Entered[]> {
   const prefixes = eventsOf(reading, order).flatMap(({ eventId, postponement }) => {
     if (!postponement) return []
@@ -52,14 +52,14 @@ export function readEarlierEntries(reading: DoorEntryDependencies, order: Order)
   return entriesUnder(reading, [...new Set(prefixes)].slice(-maxOps))
 }
 
-/** What a door records a ticket as when it lets it into another performance. It is the same at each scan. */
+/** The id under which a door records a ticket admitted to a different performance. It is the same for every scan. */
 export const strayTicketId = (orderId: string, ticket: { eventId: string; ticketId: string }): string =>
   hash('sha1', `${orderId} ${ticket.eventId} ${ticket.ticketId}`)
 
-/** The same for a code that the door does not know. */
+/** Like `strayTicketId`, for a code that the door does not recognise. */
 export const strayCodeId = (code: string): string => hash('sha1', withoutGaps(code.trim()).toLowerCase())
 
-/** Those who were let into the latest performances without a ticket for them. */
+/** The entries of people admitted to the latest performances without a ticket for them. */
 function readStrayEntries(reading: DoorEntryDependencies): Promise<Entered[]> {
   const { state } = reading.replica
   const latestMs = reading.clock.now() + dayMs
@@ -87,13 +87,13 @@ async function entriesUnder({ connection }: DoorEntryDependencies, prefixes: rea
     })
 }
 
-/** How many of a party have come to its performance. */
+/** How many members of a party have been admitted to its performance. */
 export async function cameOf(reading: DoorEntryDependencies, { order, lines }: EventParty): Promise<number> {
   const entries = await readEntries(reading, { ...order, lines })
   return Math.min(lines.length, new Set(entries.map(entry => `${entry.eventId} ${entry.ticketId}`)).size)
 }
 
-/** The tickets that somebody has come in with, also to another performance, and those that were refunded afterwards. */
+/** The tickets used for entry, even to a different performance, including those refunded afterwards. */
 export async function usedTickets(reading: DoorEntryDependencies, order: Order): Promise<NonNullable<OrderView['used']>> {
   const [entries, strays] = await Promise.all([readEntries(reading, order), readStrayEntries(reading)])
   if (entries.length + strays.length === 0) return []

@@ -50,7 +50,7 @@ const recent = (at: 'this-terminal' | 'all', after?: string) => {
 }
 
 describe('an order is found', () => {
-  it('by its number, however it is typed, at whichever terminal it was made', async () => {
+  it('by its number, however it is typed and whichever terminal created it', async () => {
     for (let n = 0; n < 5; n++) await sellStanding(north)
     await sellStanding(south)
     const sold = await sellStanding(south, 2)
@@ -63,7 +63,7 @@ describe('an order is found', () => {
     expect(await numbersFor('0')).toEqual([])
   })
 
-  it('by its digits alone at any terminal, the own one first', async () => {
+  it('by its digits alone on any terminal, with this terminal’s order first', async () => {
     for (const till of [north, south, south]) await sellStanding(till)
     expect(await numbersFor('2')).toEqual(['T02-000002'])
     expect((await south.orders.find({ of: { by: 'text', text: '1' } })).rows).toMatchObject([
@@ -87,7 +87,7 @@ describe('an order is found', () => {
     expect(await numbersFor('T07-000003')).toEqual([])
   })
 
-  it('by the name and the telephone number of its reservation, as people type them', async () => {
+  it('by the name and phone number on its reservation, as people type them', async () => {
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
     const who = { customerName: 'Søren O’Connor', customerPhone: '+353 87 550 4321' }
@@ -101,7 +101,7 @@ describe('an order is found', () => {
       expect(await numbersFor(typed)).toEqual([order.number])
   })
 
-  it('by its number beside a record that nobody can read', async () => {
+  it('by its number when it is next to an unreadable record', async () => {
     const made: string[] = []
     for (let n = 0; n < 40; n++) made.push((await sellStanding(north)).number)
     const unreadable = [1, 20, 21, 40].map(n => keyspace.audit.key('T01', String(n).padStart(10, '0')))
@@ -110,11 +110,11 @@ describe('an order is found', () => {
       const rows = await find(made[n - 1] ?? '')
       expect(rows).toMatchObject([{ number: made[n - 1], matched: 'number' }])
     }
-    // That record's number is not mistaken for the next record's order.
+    // The unreadable record's number must not match the next record's order.
     expect(await numbersFor(made[19] ?? '')).toEqual([])
   })
 
-  it('by any receipt or invoice of it, of whoever gave that', async () => {
+  it('by any of its receipts or invoices, whichever terminal issued them', async () => {
     const reserved = newSale()
     await north.selling.hold(north.seller, { ...reserved, wanted: seats(0) })
     const to = { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' }
@@ -130,7 +130,7 @@ describe('an order is found', () => {
     expect(await numbersFor('r1')).toEqual([sold.number, atSouth.number])
   })
 
-  it('by the seat of it, also with a word of the event, and says of other seats what they are', async () => {
+  it('by its seat, optionally with a word from the event name, and the search shows the status of other seats', async () => {
     const sold = await sellSeats(south, [11])
     await north.caughtUp()
     for (const typed of ['Row B 2', 'b2', 'row B, seat 2', 'B2 recital'])
@@ -141,7 +141,7 @@ describe('an order is found', () => {
     expect(notSold).toMatchObject([{ placeLabel: 'Hall, row A, seat 1', state: 'free' }])
   })
 
-  it('by its buyer’s name, email or username, the last one first', async () => {
+  it('by its buyer’s name, email or username, newest first', async () => {
     await customers.create(manager, { username: 'c-1', name: 'María Okafor', email: 'maria@example.com' })
     const first = await sellSeats(north, [0], 'c-1')
     const second = await sellSeats(south, [1], 'c-1')
@@ -156,7 +156,7 @@ describe('an order is found', () => {
   it('by its buyer’s name with the year of the sale or of the performance', async () => {
     await customers.create(manager, { username: 'c-1', name: 'María Okafor' })
     const { number, startedAt, settledAt = startedAt, lines } = await sellSeats(north, [0], 'c-1')
-    // A running till has a heartbeat, which tells today's date and says nothing about the order's.
+    // A running till has a heartbeat, which carries today's date and is unrelated to the order's date.
     const beat = { terminalId: 'T01', folder: 'x', clock: '2001-06-01T12:00:00.000Z', beat: 1 }
     const { presence } = keyspace
     await venue.keys.txn({ compare: [], success: [put(presence.key('T01'), presence.encode(beat))] })
@@ -168,7 +168,7 @@ describe('an order is found', () => {
     expect(await numbersFor('okafor 2001')).toEqual([])
   })
 
-  it('by the year that its sale shows, though the business day is the old year’s', async () => {
+  it('by the year shown on its sale, even if the business day is in the previous year', async () => {
     await customers.create(manager, { username: 'c-1', name: 'María Okafor' })
     const { number } = await sellSeats(north, [0], 'c-1')
     const [kv] = (await venue.keys.range('purchase:', 'purchase;')).kvs
@@ -179,7 +179,7 @@ describe('an order is found', () => {
     expect(await numbersFor('okafor 2001')).toEqual([])
   })
 
-  it('by a surname that a dozen customers have, and the search says when there are too many', async () => {
+  it('by a surname shared by a dozen customers, and the search reports when there are too many', async () => {
     const add = (n: number) =>
       customers.create(manager, { username: `c-${n}`, name: `Guest${100 + n} Goyette` })
     for (let n = 0; n < 12; n++) await add(n)
@@ -191,7 +191,7 @@ describe('an order is found', () => {
     await expect.poll(ask).toMatchObject({ rows: [{ number }], isIncomplete: true })
   })
 
-  it('by the name or the address of a member of the staff who bought it', async () => {
+  it('by the name or address of the staff member who bought it', async () => {
     const layla = { username: 'lk', name: 'Layla Koelpin', email: 'boss@example.com' }
     const value = keyspace.user.encode({ ...layla, role: 'admin', state: 'active' })
     await venue.keys.txn({ compare: [], success: [put(keyspace.user.key('lk'), value)] })
@@ -201,7 +201,7 @@ describe('an order is found', () => {
       expect(await find(typed)).toMatchObject([{ number, buyer: { ...layla, isStaff: true } }])
   })
 
-  it('by the name it is kept under, of somebody who is no customer', async () => {
+  it('by the name it is held under, without a customer record', async () => {
     const sale = newSale()
     await south.selling.hold(south.seller, { ...sale, wanted: seats(7) })
     const until = new Date(Date.now() + 86_400_000).toISOString()
@@ -212,7 +212,7 @@ describe('an order is found', () => {
     expect(await numbersFor('zoex')).toEqual([])
   })
 
-  it('by that name still when it was paid, behind what waits for somebody of the same name', async () => {
+  it('by that name after it is paid, listed below unpaid orders with the same name', async () => {
     const until = new Date(Date.now() + 86_400_000).toISOString()
     const keep = async (slot: number) => {
       const sale = newSale()
@@ -233,7 +233,7 @@ describe('an order is found', () => {
     expect(await numbersFor('murph')).toEqual([last.number, ...both])
   })
 
-  it('by the code on a ticket of it, and by its id', async () => {
+  it('by the code on one of its tickets, and by its id', async () => {
     const sold = await sellSeats(south, [3])
     const ticket = {
       eventId,
@@ -253,10 +253,10 @@ describe('an order is found', () => {
     ).toEqual([])
   })
 
-  it('among the last ones, of this terminal or of all, page by page, each once', async () => {
+  it('among the recent orders of this terminal or all terminals, page by page, without duplicates', async () => {
     const made: string[] = []
     for (let n = 0; n < 45; n++) made.unshift((await sellStanding(n % 3 === 0 ? south : north)).number)
-    // Other records between the sales, and a collected reservation, which is no further order.
+    // Add other records between the sales, and a collected reservation, which is not a separate order.
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(5) })
     const until = new Date(Date.now() + 86_400_000).toISOString()
@@ -277,7 +277,7 @@ describe('an order is found', () => {
     expect(own.rows.map(({ number }) => number)).toEqual(made.filter(n => n.startsWith('T01')).slice(0, 20))
   })
 
-  it('at the till where it was paid too, once, and with the time of its receipt', async () => {
+  it('also at the till where it was paid, once, with the time of its receipt', async () => {
     const collectedHere = async (till: TestTerminal, slot: number) => {
       const sale = newSale()
       await till.selling.hold(till.seller, { ...sale, wanted: seats(slot) })
@@ -296,13 +296,13 @@ describe('an order is found', () => {
       ])
   })
 
-  it('in no way when nothing is meant', async () => {
+  it('by nothing when the query is meaningless', async () => {
     expect(await orders.find({ of: { by: 'text', text: '!!' } })).toEqual({ rows: [], notSold: [] })
     expect((await recent('all')).rows).toEqual([])
   })
 })
 
-it('numbers every audit record with what its terminal had given by then', async () => {
+it('stamps every audit record with the last numbers that its terminal had issued', async () => {
   await sellStanding(north)
   const sale = newSale()
   await north.selling.hold(north.seller, { ...sale, wanted: seats(5) })
@@ -316,8 +316,8 @@ it('numbers every audit record with what its terminal had given by then', async 
   ])
 })
 
-describe('the page of an order', () => {
-  it('follows it wherever it is changed, and says who did what', async () => {
+describe('an order’s page', () => {
+  it('follows changes made at any till, and shows who did what', async () => {
     const sold = await sellSeats(north, [0, 1])
     const abort = new AbortController()
     const feed = orders.follow(sold.orderId, abort.signal)[Symbol.asyncIterator]()
@@ -345,7 +345,7 @@ describe('the page of an order', () => {
     expect(await ended).toMatchObject({ done: true })
   })
 
-  it('is refused for an order that is not there, or was given up', async () => {
+  it('is refused for a missing or abandoned order', async () => {
     const feed = orders.follow('no-such-order', undefined)[Symbol.asyncIterator]()
     await expect(feed.next()).rejects.toMatchObject({ code: 'NOT_FOUND' })
   })
@@ -354,7 +354,7 @@ describe('the page of an order', () => {
 describe('a customer', () => {
   const made = { username: 'c-1', name: 'Mira Okafor', email: 'Mira@example.com' }
 
-  it('is made once, without a password, and written down', async () => {
+  it('is created once, without a password, and recorded in the audit trail', async () => {
     await customers.create(manager, made)
     expect(await customers.create(manager, made)).toEqual(made)
     const kv = await venue.keys.get(keyspace.user.key('c-1'))
@@ -364,7 +364,7 @@ describe('a customer', () => {
     expect(await venue.keys.get(keyspace.audit.key('T01', '0000000002'))).toBeUndefined()
   })
 
-  it('has an address that nobody else has, though two tills give it at the same moment', async () => {
+  it('has a unique address, even if two tills assign it concurrently', async () => {
     const elsewhere = south.customers
     const outcomes = await Promise.allSettled([
       customers.create(manager, made),
@@ -376,13 +376,13 @@ describe('a customer', () => {
     })
   })
 
-  it('that was there before, without a key for the address, keeps it too', async () => {
+  it('created earlier, without a key for the address, also keeps that address', async () => {
     const value = keyspace.user.encode({ ...made, username: 'old', role: 'customer', state: 'active' })
     await venue.keys.txn({ compare: [], success: [put(keyspace.user.key('old'), value)] })
     await expect(customers.create(manager, made)).rejects.toMatchObject({ code: 'EMAIL_TAKEN' })
   })
 
-  it('shows up as somebody types, also when made elsewhere meanwhile; staff does not', async () => {
+  it('appears in the results while typing, even if just created elsewhere, but staff do not', async () => {
     expect(await customers.find('mira', 5)).toEqual([])
     const elsewhere = south.customers
     await elsewhere.create(manager, made)

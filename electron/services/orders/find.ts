@@ -17,11 +17,11 @@ import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
 import { type Made, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
 
-/** Looks up buyers. The customers' service provides this. */
+/** Looks up buyers. Provided by the `customers` service. */
 export interface BuyerDirectory {
   find(text: string, limit: number): Promise<BuyerNames>
   named(usernames: Iterable<string>): Promise<Map<string, BuyerNames[number]>>
-  /** A customer's username, and those of the doubles that were merged into them. */
+  /** A customer's username, and those of their merged duplicates. */
   usernamesOf(username: string): Promise<string[]>
 }
 type BuyerNames = NonNullable<OrderRow['buyer']>[]
@@ -32,13 +32,13 @@ interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'cl
 
 const pageSize = 20
 const missingAtMost = 3
-/** How many matching buyers are searched, and how many purchases of each. */
+/** The maximum number of matching buyers to search, and of purchases per buyer. */
 const buyersAtMost = 40
 const purchasesAtMost = 500
-/** Reservations and invoices that are looked through for a name, however long ago they were made. */
+/** The maximum number of reservations and invoices searched by name, regardless of age. */
 const keptAtMost = 200
 
-/** An order that may be meant, before it is read. */
+/** A possible match whose order has not been read yet. */
 interface Candidate {
   orderKey: string
   matched: OrderRow['matched']
@@ -46,14 +46,14 @@ interface Candidate {
 
 interface OrderCandidates {
   candidates: Candidate[]
-  /** A limit has left out orders that may match. */
+  /** A limit was reached, so matching orders may be missing. */
   isIncomplete?: boolean
 }
 
 /**
- * Finds orders by what a person says, types or scans, without a search index in the cluster. A claim names its order,
- * purchases are stored under their buyer, a number is in the trail of the terminal that gave it (see `recordThatGave`),
- * and the last orders are at the ends of the trails.
+ * Finds orders from typed or scanned text, without a search index in the cluster. A claim refers to its order, purchases
+ * are stored under their buyer, a number is in the audit trail of the terminal that issued it (see `recordThatGave`), and
+ * the most recent orders are at the ends of the trails.
  */
 export function createOrderSearch(options: FindOptions) {
   const { replica, clock, buyers } = options
@@ -70,7 +70,7 @@ export function createOrderSearch(options: FindOptions) {
       .map(orderKey => ({ orderKey, matched: 'buyer' }))
   }
 
-  /** An order that a restore has lost is entered again, with its old number in the note. */
+  /** An order lost in a restore is re-entered with its old number in the note. */
   const byNumberOrNote = async (reading: ParsedOrderQuery & { by: 'number' }): Promise<Candidate[]> => {
     const numbered = await byNumber(options, reading)
     if (numbered.length > 0 || !reading.terminal) return numbered
@@ -101,7 +101,7 @@ export function createOrderSearch(options: FindOptions) {
     const readings = readingsOf(text)
     const [first] = readings
     const numbered = first?.by === 'number' ? byNumberOrNote(first) : Promise.resolve([])
-    // A number that the named till has given is nobody's name and no seat.
+    // If the named till has issued this number, do not also search for it as a name or a seat.
     const isNumber = first?.by === 'number' && first.terminal && (await numbered).length > 0
     const found = await Promise.all([
       byOldCode(options, readCollectCode(text)?.number ?? text),
@@ -127,7 +127,7 @@ export function createOrderSearch(options: FindOptions) {
         }
       }),
     ])
-    // `R12` is a receipt at every till, and those must not bury the seat of that name.
+    // `R12` matches a receipt at every till, and those matches must not bury the seat R12.
     const isPaper = ({ matched }: Candidate) => Number(matched === 'receipt' || matched === 'invoice')
     return { candidates: found.flat().sort((a, b) => isPaper(a) - isPaper(b)), notSold, isIncomplete }
   }
@@ -157,12 +157,12 @@ export function createOrderSearch(options: FindOptions) {
 
   return {
     find,
-    /** A failure is left to the search that needs the names. */
+    /** Ignore failures here; the search that needs the names will handle them. */
     loadNames: () => void Promise.allSettled([buyers.find('', 0), keptNames.noted(() => false)]),
   }
 }
 
-/** The trails of the terminals, read from their ends side by side, the later record first. */
+/** Merges the terminals' audit trails, newest record first. */
 async function recent(
   options: FindOptions,
   at: 'this-terminal' | 'all',
@@ -194,7 +194,7 @@ async function recent(
 async function pageOf(options: FindOptions, candidates: readonly Candidate[], after: string | undefined) {
   const distinct = [...new Map(candidates.toReversed().map(one => [one.orderKey, one])).values()].toReversed()
   const keys = distinct.map(({ orderKey }) => orderKey)
-  // A position names the rows on both sides of it, because the list may have gained or lost rows since.
+  // The cursor includes the rows on both sides of it, because the list may have gained or lost rows since.
   const [offset, last = '', first = ''] = after?.split(' ') ?? []
   const from = keys.indexOf(last) + 1 || (keys.includes(first) ? keys.indexOf(first) : Number(offset) || 0)
   const to = from + pageSize
@@ -203,7 +203,7 @@ async function pageOf(options: FindOptions, candidates: readonly Candidate[], af
   return { rows, ...(next && { next }) }
 }
 
-/** Reads a page of candidates; those whose order was never made are left out. */
+/** Reads a page of candidates, omitting those whose order was never created. */
 async function rowsOf(
   { connection, replica, buyers }: FindOptions,
   candidates: readonly Candidate[],
@@ -229,7 +229,7 @@ async function byBuyer(options: FindOptions, people: readonly string[], only?: N
   return { candidates, isIncomplete }
 }
 
-/** Members of the staff buy tickets too, but are not among the customers. */
+/** Staff buy tickets too, but are not listed as customers. */
 function staffNamed({ replica }: FindOptions, text: string): BuyerNames {
   const fits = seeker(text)
   return [...replica.state.staff.values()]
@@ -277,7 +277,7 @@ async function byNumber(
       const record = await recordThatGave(connection, id, kind, n, last)
       const kv = record && (await connection.get(record.subject))
       const order = kv && keyspace.order.decode(kv.value)
-      // If the record that gave the number is unreadable, this may be the next record's order.
+      // If the record that issued the number is unreadable, this may be the next record's order.
       if (!kv || !order?.ok || !hasNumber(order.value, numberText(id, kind, n))) return []
       return [{ orderKey: kv.key, matched: kind === 'order' ? 'number' : kind }]
     }),
@@ -285,7 +285,7 @@ async function byNumber(
   return [...found.flat(), ...lostWithNumber(options, kind, asked, n)]
 }
 
-/** No trail knows the numbers that a restore has lost, also once their order is back. */
+/** Numbers lost in a restore are not in any audit trail, even after their order has been recovered. */
 function lostWithNumber(
   { replica: { state } }: FindOptions,
   kind: NumberKind,
@@ -321,14 +321,14 @@ const missingAmong = ({ replica }: FindOptions, candidates: readonly Candidate[]
     })
     .slice(0, missingAtMost)
 
-/** Whether an order, its money or its invoice has this number. */
+/** Whether this is the number of the order, one of its receipts or its invoice. */
 function hasNumber(order: StoredOrder, text: string): boolean {
   if (order.status === 'abandoned') return false
   const { number, invoice, payments, refunds } = order
   return [number, invoice?.number, ...[...payments, ...refunds].map(({ receipt }) => receipt)].includes(text)
 }
 
-/** Where each terminal's trail was read to, as a page sends it back. */
+/** Parses the cursor sent back by the UI into a read position for each terminal's trail. */
 function positionsIn(after: string): Map<string, number> {
   return new Map(
     after.split(' ').flatMap((part): [string, number][] => {

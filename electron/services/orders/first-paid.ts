@@ -6,8 +6,8 @@ import { keyspace } from '../../data/keyspace'
 import { orderIn, orderKey } from './read'
 
 /**
- * The order with its payments as the guest made them; never store it. An order for another date is paid by a gift card
- * that only carried the money over, so the earlier order's payments take that card's place.
+ * The order with the customer's original payments. Never store the result. A rebooked order is paid with a gift card that
+ * only carries the money over, so that card is replaced by the earlier order's payments.
  */
 export async function asFirstPaid(connection: Connection, order: Order): Promise<Order> {
   const payments = await Promise.all(order.payments.map(payment => paymentsBehind(connection, order, payment)))
@@ -27,9 +27,9 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
     )
   const spent = order.payments.filter(isOfCard)
   let leftMinor = amountOf(spent) - amountOf(order.refunds.filter(isOfCard))
-  // A card that has paid more than it carried is an ordinary gift card by now.
+  // A card that has paid for more than it carried over has become an ordinary gift card.
   if (leftMinor > amountOf(carried)) return [payment]
-  // The card's first payment stands for all of them.
+  // The card's first payment represents all its payments.
   if (payment !== spent[0]) return []
   const { payments } = await asFirstPaid(connection, earlier)
   return carried.map(({ method, amountMinor: atMostMinor }) => {

@@ -4,22 +4,22 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { ordersKeptBetween, trailEnds } from './trail'
 
-/** How far back each trail is looked through for names: some weeks of a busy window. */
+/** How far back each trail is searched for names: a few weeks at a busy till. */
 const recordsAtMost = 5_000
-/** Orders that are read side by side. */
+/** How many orders are read concurrently. */
 const readAtOnce = 32
 
 /**
- * The names on reservations and invoices, paid or not, of people without a customer record, and the notes on orders.
- * Few records of a trail are of this kind. Each trail is read once; after that, only its new records are read.
+ * The names on paid and unpaid reservations and invoices that have no customer record, and the notes on orders. Few audit
+ * records are of this kind. Each trail is read once, then incrementally.
  */
 export interface KeptNames {
   /**
-   * The orders whose name or telephone number fits `text`, the one that was made last first.
-   * @param others keys of known reservations and invoices, however long ago they were made
+   * The orders whose name or phone number matches `text`, newest first.
+   * @param others keys of known reservations and invoices, regardless of age
    */
   find(text: string, others: readonly string[]): Promise<string[]>
-  /** The orders whose note fits. */
+  /** The orders whose note matches. */
   noted(fits: (note: string) => boolean): Promise<string[]>
 }
 
@@ -27,7 +27,7 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
   /** The searchable name, by order key. Only an erasure changes it. */
   const names = new Map<string, string>()
   const notes = new Map<string, string>()
-  /** The last record of each terminal that was looked at. */
+  /** The last record read for each terminal. */
   const seen = new Map<string, number>()
   let lastErasure: number | undefined
   let turn: Promise<unknown> = Promise.resolve()
@@ -57,7 +57,7 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
     }
     await Promise.all(
       [...ends].map(async ([terminalId, last]) => {
-        // After a restore a trail may be shorter than it was, and goes on with other records.
+        // After a restore, a trail may be shorter than before and continue with different records.
         const before = Math.min(seen.get(terminalId) ?? 0, last)
         const from = Math.max(before, last - recordsAtMost) + 1
         await learn(await ordersKeptBetween(connection, terminalId, from, last))
@@ -81,7 +81,7 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
   }
 }
 
-/** Ids begin with the time at which they were drawn. */
+/** Ids begin with their creation time. */
 const newestFitting = (texts: ReadonlyMap<string, string>, fits: (text: string) => boolean) =>
   [...texts]
     .flatMap(([key, text]) => (fits(text) ? [key] : []))

@@ -9,18 +9,18 @@ import { keyspace } from '../../data/keyspace'
 import type { BuyerDirectory } from './find'
 import { orderIn, orderKey } from './read'
 
-/** The people of one order at one performance. */
+/** The people on one order at one performance. */
 export interface EventParty {
   order: Order
-  /** The order's tickets for this performance that it has kept. */
+  /** The order's remaining tickets for this performance. */
   lines: TicketLine[]
-  /** The name on the order, or else its buyer's. Somebody who bought at the window may have none. */
+  /** The name on the order, falling back to the buyer's. A walk-up sale may have none. */
   name: string | undefined
   phone: string | undefined
   email: string | undefined
 }
 
-/** The orders that have a place of the event. */
+/** The orders that have a place at the event. */
 export async function orderIdsOf(connection: Connection, eventId: string): Promise<Set<string>> {
   const orderIds = new Set<string>()
   for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
@@ -31,13 +31,13 @@ export async function orderIdsOf(connection: Connection, eventId: string): Promi
   return orderIds
 }
 
-/** The orders of the blanks that were typed in for the event. */
+/** The orders for the event's manual tickets that have been entered. */
 export async function manualTicketOrderIds(connection: Connection, eventId: string): Promise<string[]> {
   const manualTickets = await allUnder(connection, keyspace.blank.prefix(eventId))
   return manualTickets.map(kv => keyspace.blank.read(kv).orderId)
 }
 
-/** The orders that a cancellation must refund: those with a place, and the blanks that got none. */
+/** The orders that a cancellation must refund: those with a place, and manual tickets that did not get one. */
 export async function orderIdsToRefund(connection: Connection, eventId: string): Promise<Set<string>> {
   const orderIds = await orderIdsOf(connection, eventId)
   const keys = (await manualTicketOrderIds(connection, eventId)).map(orderKey)
@@ -48,7 +48,7 @@ export async function orderIdsToRefund(connection: Connection, eventId: string):
   return orderIds
 }
 
-/** From A to Z by surname. An unreadable order is left out: the audit reports it. */
+/** Sorted by surname. Unreadable orders are skipped, since the audit reports them. */
 export async function readParties(
   { connection, buyers }: { connection: Connection; buyers: BuyerDirectory },
   eventId: string,

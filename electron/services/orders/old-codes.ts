@@ -4,7 +4,7 @@ import { keyspace, oldCodePrefix, prefixEnd } from '../../data/keyspace'
 
 const ordersAtMost = 100
 
-/** The ids of the imported orders that have this number or barcode, in any letter case. */
+/** The ids of the imported orders that have this number or barcode, ignoring case. */
 export async function ordersWithOldCode(connection: Connection, text: string): Promise<string[]> {
   const prefixes = [...new Set(oldCodesIn(text).map(oldCodePrefix))]
   const found = await Promise.all(

@@ -6,22 +6,22 @@ import type { BulkEntry } from '../../cluster/etcd/bulk'
 import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../data/keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../../data/keyspace/audit-chain'
 
-/** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
+/** A till's sequences and audit chain, built up as if sale by sale. */
 export interface TillAuditChain {
   readonly terminalId: string
-  /** The ledger as it stands. Whoever takes a number from it in another way writes that back. */
+  /** The current sequences. A caller that takes a number directly must update them. */
   readonly state: Sequences
-  /** The next order number, such as `F01-000123`: without gaps, from 1. */
+  /** The next order number, such as `F01-000123`. Numbers start at 1 and have no gaps. */
   nextOrder(): string
-  /** The next receipt number, such as `F01-R000123`: without gaps, from 1. */
+  /** The next receipt number, such as `F01-R000123`. Numbers start at 1 and have no gaps. */
   nextReceipt(): string
-  /** The record that continues the chain. */
+  /** The next record in the chain. */
   record(what: { at: string; actor: string; subject: string; posting?: Posting } & AuditAction): BulkEntry
-  /** The ledger with the current numbers. */
+  /** The `ledger:` entry with the current numbers. */
   sequences(): BulkEntry
 }
 
-/** The books of a till, from its `ledger` on. Without one, it has never sold anything. */
+/** Opens a till's books, continuing from `sequences`. If that is omitted, the till has never sold anything. */
 export function openBooks(terminalId: string, sequences?: Sequences): TillAuditChain {
   const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart, ...sequences }
   return {
@@ -43,7 +43,7 @@ export function openBooks(terminalId: string, sequences?: Sequences): TillAuditC
   }
 }
 
-/** A sale that was made and paid in the past. Instants as in the domain; the total is what the lines cost. */
+/** A paid sale in the past. Times are instants, as in the domain; the total is the sum of the lines. */
 export interface PastSale {
   orderId: string
   startedAt: string
@@ -52,9 +52,9 @@ export interface PastSale {
   sellerName: string
   buyer?: string | undefined
   currency: string
-  /** All of one event. */
+  /** All for the same event. */
   lines: TicketLine[]
-  /** Cash keeps what was handed over, a card its last digits. */
+  /** Cash payments store the amount tendered, and card payments the card's last digits. */
   paid:
     | { method: 'cash'; tenderedMinor: number }
     | { method: 'card'; cardLastFour: string }
@@ -62,7 +62,7 @@ export interface PastSale {
   imported?: Order['imported']
 }
 
-/** Everything a paid sale leaves in the keyspace but the ledger, which the caller writes once, at the end. */
+/** Every entry that a paid sale writes to the keyspace, except the sequences, which the caller writes once at the end. */
 export function saleEntries(books: TillAuditChain, sale: PastSale): BulkEntry[] {
   const totalMinor = ticketsMinor(sale.lines)
   const order: Order = {
@@ -107,7 +107,7 @@ export function saleEntries(books: TillAuditChain, sale: PastSale): BulkEntry[] 
   ]
 }
 
-/** An order as it stands, with its claims and its buyer's index. */
+/** The entries for an order in its current state, its claims and its buyer index. */
 export const orderEntries = (order: Order): BulkEntry[] => [
   { key: keyspace.order.key(order.orderId), value: keyspace.order.encode(order) },
   ...entries(claimsOf(order)),

@@ -5,33 +5,33 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 
 /*
- * Other services get at stored orders only through this file. Selling, which makes and changes them, is the exception.
- * A try that was given up is no order here.
+ * Other services access stored orders only through this file, except the selling service, which creates and changes them.
+ * Abandoned attempts are not treated as orders here.
  */
 
-/** An order with its key as it was read. */
+/** An order with the key-value pair it was read from. */
 export interface OrderRecord {
   kv: KeyValue
   order: Order
 }
 
-/** How many orders are asked for at once. */
+/** How many orders are fetched at a time. */
 const readAtOnce = 100
 
-/** For comparing an order in a transaction, and for naming it in the audit trail. */
+/** Used to compare an order in a transaction, and to refer to it in the audit trail. */
 export const orderKey = (orderId: string): string => keyspace.order.key(orderId)
 
-/** The id of the order that a key or an audit record's subject names; empty if it names none. */
+/** The order id in a key or an audit record's subject, or an empty string if there is none. */
 export const orderIdIn = (key: string): string => keyspace.order.parts(key)?.[0] ?? ''
 
-/** The order as the cluster has it now. @throws Refusal `NOT_FOUND` */
+/** Reads the order's current state from the cluster. @throws Refusal `NOT_FOUND` */
 export async function readOrder(connection: Connection, orderId: string): Promise<Order> {
   const [found] = await readOrders(connection, [orderId])
   if (!found) throw new Refusal('NOT_FOUND', { what: 'order', id: orderId })
   return found.order
 }
 
-/** Those of these orders that exist, now or at a revision. @throws Refusal `UNREADABLE` */
+/** Reads these orders, now or at a given revision, skipping any that do not exist. @throws Refusal `UNREADABLE` */
 export async function readOrders(
   connection: Connection,
   orderIds: Iterable<string>,
@@ -47,7 +47,7 @@ export async function readOrders(
   return records
 }
 
-/** What became of a sale with this id; undefined if nothing has. @throws Refusal `UNREADABLE` */
+/** The outcome of the sale with this id, or undefined if there is none yet. @throws Refusal `UNREADABLE` */
 export async function outcomeOf(
   connection: Connection,
   orderId: string,
@@ -57,7 +57,10 @@ export async function outcomeOf(
   return order?.status === 'abandoned' ? 'given-up' : order
 }
 
-/** The order in a key that was read in another way. Undefined also where it is unreadable: the audit reports that. */
+/**
+ * Decodes the order in a key that was read elsewhere. Also returns undefined if it is unreadable, since the audit reports
+ * that.
+ */
 export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefined {
   const decoded = kv && keyspace.order.decode(kv.value)
   return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined
@@ -65,8 +68,8 @@ export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefi
 
 /**
  * Every readable order of the venue.
- * @param options.idStart only those whose id begins with it
- * @param options.where chooses keys before they are parsed, which is most of the cost
+ * @param options.idStart only orders whose id has this prefix
+ * @param options.where filters keys before parsing, which is most of the cost
  */
 export async function* allOrders(
   connection: Connection,
@@ -83,13 +86,13 @@ export async function* allOrders(
     }
 }
 
-/** Whether a later release wrote the order, so that this one must not change it. */
+/** Whether a later release wrote the order, in which case this release must not change it. */
 export function isOfLaterRelease({ kv }: OrderRecord): boolean {
   const decoded = keyspace.order.decode(kv.value)
   return decoded.ok && decoded.readOnly
 }
 
-/** @param before the record that `order` replaces @throws Refusal `UPDATE_NEEDED` if a later release wrote that */
+/** @param before the record that `order` replaces @throws Refusal `UPDATE_NEEDED` if a later release wrote `before` */
 export function putOrder(order: Order, before?: KeyValue): Op {
   if (before) keyspace.order.edit(before)
   return put(orderKey(order.orderId), keyspace.order.encode(order))

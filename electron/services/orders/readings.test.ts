@@ -30,18 +30,18 @@ describe('what a cashier types to find an order', () => {
     expect(readingsOf(text)).toContainEqual({ by: 'seat', ...seat })
   })
 
-  it('leaves open whether R12 is a receipt or a seat', () => {
+  it('treats R12 as either a receipt or a seat', () => {
     expect(readingsOf('R12').map(({ by }) => by)).toEqual(['number', 'seat', 'buyer'])
   })
 
-  it('takes a number for nothing else', () => {
+  it('treats an order number only as a number', () => {
     expect(readingsOf('123')).toHaveLength(1)
     expect(readingsOf('T03-000123')).toHaveLength(1)
-    // Somebody's username may look a little like an order number.
+    // A username may resemble an order number.
     expect(readingsOf('c-1').map(({ by }) => by)).toContain('buyer')
   })
 
-  it('looks for a buyer by letters, or by a telephone number', () => {
+  it('searches for a buyer by letters or by phone number', () => {
     expect(readingsOf('maria')).toEqual([{ by: 'buyer', text: 'maria' }])
     expect(readingsOf('0664 1234567')).toContainEqual({ by: 'buyer', text: '0664 1234567' })
     expect(readingsOf('maria@example.com')).toEqual([{ by: 'buyer', text: 'maria@example.com' }])
@@ -51,24 +51,24 @@ describe('what a cashier types to find an order', () => {
     expect(readingsOf(text)).toContainEqual({ by: 'buyer', text: 'Okafor', year: '2021' })
   })
 
-  it('knows an order’s id', () => {
+  it('recognises an order id', () => {
     const id = '01938f5e-7b1c-7000-8000-000000000001'
     expect(readingsOf(id.toUpperCase())).toEqual([{ by: 'id', orderId: id }])
   })
 
-  it('asks for nothing where nothing can be meant', () => {
+  it('searches for nothing when the text is meaningless', () => {
     expect(readingsOf('!!')).toEqual([])
   })
 })
 
-it('knows a terminal by any spelling of its id', () => {
+it('recognises a terminal by any spelling of its id', () => {
   expect(terminalForm('t3')).toBe(terminalForm('T03'))
   expect(terminalForm('T30')).not.toBe(terminalForm('T03'))
   expect(terminalForm('p7 1')).toBe(terminalForm('P7-1'))
   expect(terminalForm('F01')).toBe('F1')
 })
 
-it('reads the name of a box in place of a row', () => {
+it('accepts the name of a box in place of a row', () => {
   expect(readingsOf('Box A, seat 2 lear')).toContainEqual({
     by: 'seat',
     row: 'Box A',

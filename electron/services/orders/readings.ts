@@ -2,7 +2,7 @@ import { readCollectCode } from '#shared/audience/collect-code'
 import { inEnglish } from '#shared/languages/all'
 import type { NumberKind } from '#shared/orders/numbers'
 
-/** One way of understanding what somebody typed or scanned. `terminal` is as it was typed. */
+/** One interpretation of typed or scanned text. `terminal` is kept as typed. */
 export type ParsedOrderQuery =
   | { by: 'id'; orderId: string }
   | { by: 'number'; kind: NumberKind; terminal: string | undefined; n: number }
@@ -13,10 +13,10 @@ const idForm = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i
 /** `T03-000123`, `t3 123`, `P7-1 12`, `T03-R000123`, `R123`, `#123`. */
 const numberForm = /^#?(?:(.+?)\s*[-–]\s*|([a-z]+\d+(?:[-\s]\d+)?)\s+)?([ri]?)0*(\d{1,9})$/i
 const terminalLike = /^[a-z]{1,4}\d{1,4}$/i
-/** `Row F 9`, `F9`, `row 12, seat 4`, each with words of an event after it. */
+/** `Row F 9`, `F9`, `row 12, seat 4`, each optionally followed by words from an event name. */
 const seatForm = /^(row\s+)?([a-z]{1,3}|\d{1,3})(\s*,?\s*seat\s+|[\s,/-]+|)(\d{1,4}[a-z]?)(?:[\s,]+(.*))?$/i
 
-/** `Box A 2` or `Loge 1, seat 3`: a box's name stands for the row that it lacks. */
+/** `Box A 2` or `Loge 1, seat 3`. A box has no rows, so its name is used instead. */
 const boxForm = /^()((?:box|loge)\s+[\p{L}\d]+)(\s*,?\s*seat\s+|[\s,/-]+)(\d{1,2})(?:[\s,]+(.*))?$/iu
 
 /** `Okafor 2021`, `2021 Okafor` */
@@ -25,7 +25,7 @@ const yearAndName = /^(?<year>2\d{3})[\s,]+(?<name>\p{L}{2}.*)$/u
 
 const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoice' }
 
-/** Every way to understand `text`, the most certain first. The stored orders decide which one applies. */
+/** Every interpretation of `text`, most certain first. The stored orders determine which one applies. */
 export function readingsOf(text: string): ParsedOrderQuery[] {
   const asked = readCollectCode(text)?.number ?? text.trim()
   if (idForm.test(asked)) return [{ by: 'id', orderId: asked.toLowerCase() }]
@@ -34,7 +34,7 @@ export function readingsOf(text: string): ParsedOrderQuery[] {
   const kind = number && kinds[(number[3] ?? '').toLowerCase()]
   if (number && kind)
     readings.push({ by: 'number', kind, terminal: number[1] ?? number[2], n: Number(number[4]) })
-  // `T03-000123` is nobody's name and no seat.
+  // `T03-000123` cannot be a name or a seat.
   if (readings.length > 0 && terminalLike.test(number?.[1] ?? '')) return readings
   const seat = inEnglish(asked)
     .map(read => boxForm.exec(read) ?? seatForm.exec(read))
@@ -53,7 +53,7 @@ export function readingsOf(text: string): ParsedOrderQuery[] {
   return readings
 }
 
-/** Whether a text has this number, with its till, in any spelling. */
+/** Whether a text contains this number and its till, in any spelling. */
 export const mentions = (text: string, { kind, n, terminal = '' }: ParsedOrderQuery & { by: 'number' }): boolean =>
   (text.match(/[a-z]+\d+[-–][ri]?\d+/gi) ?? [])
     .flatMap(readingsOf)
@@ -72,7 +72,7 @@ function isSeat([, rowWord, row = '', between = '']: RegExpExecArray): boolean {
     : false
 }
 
-/** The form in which two spellings of a terminal's id are the same: `t3` and `T03`. */
+/** Normalises a terminal id, so that `t3` and `T03` compare equal. */
 export function terminalForm(terminalId: string): string {
   return terminalId
     .trim()

@@ -4,10 +4,10 @@ import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/orders/order-rules'
 import { inListOrder, seasonsIn } from '#shared/seasons/card'
 
-/** How many places of an event a list names. */
+/** The maximum number of places listed per event. */
 const namedPlaces = 8
 
-/** An order as it stands in a list. */
+/** Converts an order to a list row. */
 export function orderRow(order: Order, matched: OrderRow['matched'], buyer: BuyerName | undefined): OrderRow {
   const { orderId, number, status, terminalId, sellerName, totalMinor, currency } = order
   return {
@@ -40,7 +40,7 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
   }
 }
 
-/** If the order has no tickets left, a list shows those that it had. */
+/** If the order has no tickets left, the list shows the ones it used to have. */
 function shownLines(order: Order) {
   const kept = keptLines(order)
   return kept.length > 0 ? kept : order.lines

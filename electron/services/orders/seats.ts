@@ -6,20 +6,20 @@ import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { type ReplicaState, sectionOf, shownState } from '../../data/replica'
 
-/** How many seated events are looked through for a seat: those that are on, the nearest first. */
+/** How many seated events are searched for a seat: current events, nearest first. */
 const eventsAtMost = 40
 /** Customers ask about recent events, but not about last season's, unless those were cancelled. */
 const lookBackMs = 30 * 86_400_000
 
-/** The seats with this name in the matching events: those that belong to an order, and the state of the others. */
+/** The seats with this name in the matching events: those that belong to an order, and the status of the rest. */
 export interface SeatsFound {
   sold: Place[]
-  /** Of cancelled events, where no claim says whose they were. */
+  /** Seats at cancelled events, which have no claim to identify their owner. */
   cancelled: Place[]
   notSold: SeatNotSold[]
 }
 
-/** Looks a seat up by the row and the number printed on it, in the venue as this terminal shows it. */
+/** Looks up a seat by its printed row and number, in this terminal's replica. */
 export function seatsNamed(
   state: ReplicaState,
   asked: { row: string; seat: string; words: readonly string[] },

@@ -8,17 +8,17 @@ import { createOrderViews } from './view'
 /** Finds and shows orders. The selling service changes them. */
 export interface Orders {
   find(asked: FindOrders): Promise<FoundOrders>
-  /** Begins to read the names that `find` looks through, so that the first search for one need not wait. */
+  /** Preloads the names that `find` searches, so that the first name search does not have to wait. */
   loadNames(): void
-  /** One order, live. @throws Refusal `NOT_FOUND` */
+  /** A live feed of one order. @throws Refusal `NOT_FOUND` */
   follow(orderId: string, signal: AbortSignal | undefined): AsyncIterable<FeedItem<OrderView, OrderView>>
-  /** Everybody who has a place of the event, or those of these orders, from A to Z. */
+  /** All parties with a place at the event, or only those of these orders, in alphabetical order. */
   partiesAt(eventId: string, orderIds?: Iterable<string>): Promise<EventParty[]>
-  /** From now on, orders are found by their buyers' names, and show them. */
+  /** Registers the buyer lookup, so that orders show their buyers' names and can be found by them. */
   askForBuyers(buyers: BuyerDirectory): void
 }
 
-/** A hosted terminal has no customers' service. */
+/** A hosted terminal has no `customers` service. */
 const nobody: BuyerDirectory = { find: async () => [], named: async () => new Map(), usernamesOf: async one => [one] }
 
 export function createOrders(terminal: Omit<TerminalParts, 'auditLog'>): Orders {

@@ -11,10 +11,10 @@ const creations: ReadonlySet<string> = new Set<ActionName>([
   'reservation',
   'invoice-issued',
 ])
-/** How many records are read at once from the end of a trail: most of a counter's are sales. */
+/** How many records are read at a time from the end of a trail. At a counter, most of them are sales. */
 const readAtOnce = 32
 
-/** Where the trail of each terminal ends, by terminal. */
+/** The end of each terminal's audit trail. */
 export async function trailEnds(connection: Connection): Promise<Map<string, number>> {
   const ends = new Map<string, number>()
   for await (const { kvs } of connection.pages(keyspace.ledger.prefix()))
@@ -39,13 +39,13 @@ function recordIn(kv: KeyValue | undefined): AuditRecord | undefined {
   return decoded?.ok ? decoded.value : undefined
 }
 
-/** Records read in one request. This takes far fewer rounds than bisection, for little more of etcd's time. */
+/** Records read per request. This needs far fewer round trips than a binary search, at little extra cost to etcd. */
 const lookedAtOnce = 15
 
 /**
- * Finds the record of the step that gave number `n`; if that is unreadable, perhaps the next record. Each record stores
- * its terminal's last numbers, which never decrease. So each round reads fifteen records spread over the remaining
- * range: five rounds for 100,000 records.
+ * Finds the record of the step that issued number `n`. If that record is unreadable, it may return the next one. Each
+ * record stores its terminal's last numbers, which never decrease, so each round samples fifteen records across the
+ * remaining range: five rounds for 100,000 records.
  * @param last the number of the terminal's last record
  */
 export async function recordThatGave(
@@ -64,7 +64,7 @@ export async function recordThatGave(
     const [before, behind] = [from, to]
     for (const kv of looked.values()) {
       const record = recordIn(kv)
-      // A record that is unreadable or has no numbers hides only the numbers that it gave.
+      // Skipping a record that is unreadable or has no numbers loses only the numbers that it issued.
       if (!record?.numbers) continue
       if ((record.numbers[kind] ?? 0) < n) from = record.n + 1
       else {
@@ -94,8 +94,8 @@ export interface Made {
 }
 
 /**
- * Lazily reads the orders that a terminal made before record `n`, the newest first.
- * @param withCollected also those of other terminals that were paid at this one
+ * Lazily reads the orders that a terminal created before record `n`, newest first.
+ * @param withCollected also include other terminals' orders that were paid at this one
  */
 export async function* ordersMadeBefore(
   connection: Connection,
@@ -119,10 +119,13 @@ export async function* ordersMadeBefore(
 
 const keeping: ReadonlySet<string> = new Set<ActionName>(['reservation', 'invoice-issued', 'note-set'])
 const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"|"isForCollection"|"blank":`)
-/** How many records are read at once where most of them are passed over. */
+/** How many records are read at a time when most will be skipped. */
 const lookedThroughAtOnce = 1_000
 
-/** The order keys of the reservations, invoices, sales for collection, blanks and notes in a terminal's records `from` to `last`. */
+/**
+ * The order keys of the reservations, invoices, sales for collection, manual tickets and notes in a terminal's records
+ * `from` to `last`.
+ */
 export async function ordersKeptBetween(
   connection: Connection,
   terminalId: string,
@@ -149,7 +152,7 @@ export async function ordersKeptBetween(
 
 /**
  * Whether a record created its order. Collecting a reservation is also recorded as a sale, but has an `operationId`.
- * Bringing back a lost order has one too, and does count as a creation.
+ * Recovering a lost order has one too, but does count as a creation.
  */
 function isCreation({ action, detail, subject }: AuditRecord): boolean {
   const isMaking = creations.has(action) && detail.operationId === undefined

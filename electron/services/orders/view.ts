@@ -19,10 +19,10 @@ interface ViewOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
   buyers: BuyerDirectory
 }
 
-/** Steps whose audit records are read for a page: the last ones. */
+/** How many of the latest steps have their audit records read for an order's page. */
 const stepsAtMost = 60
 
-/** Follows one order: what it is now, then what it is after each change, wherever that was made. */
+/** Follows one order, yielding its current state and then its state after each change at any till. */
 export function createOrderViews({ connection, replica, clock, buyers, log }: ViewOptions) {
   const viewOf = async (order: Order): Promise<OrderView> => {
     const steps = (order.steps ?? []).slice(-stepsAtMost)
@@ -125,7 +125,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
 const approverIn = (detail: Record<string, unknown> = {}) =>
   typeof detail.approvedBy === 'string' ? [detail.approvedBy] : []
 
-/** Everybody an order names by username. */
+/** All the usernames that an order refers to. */
 function peopleIn({ seller, refunds, exchanges = [], cancelled = [], steps = [], invoice }: Order) {
   const people = new Set([seller])
   for (const { by } of [...refunds, ...exchanges, ...cancelled, ...steps]) people.add(by)

@@ -16,7 +16,7 @@ import { type OfflinePackDependencies, performanceOf, tillName } from './parts'
 
 const gap = '______'
 
-/** What a pack needs from the cluster. The rest, and so which seats are free, comes from the replica. */
+/** Reads the data that a pack needs from the cluster. The rest, including seat availability, comes from the replica. */
 export async function readRecords(parts: OfflinePackDependencies, eventId: string, division: Division) {
   const at = instantOf(parts.clock)
   const parties = await statusesOf(parts, await parts.orders.partiesAt(eventId))
@@ -49,7 +49,7 @@ function gathered(parts: OfflinePackDependencies, { eventId, division, parties, 
 }
 type Gathered = ReturnType<typeof gathered>
 
-/** This till's pack for a performance, in the language of the venue's books. */
+/** This till's pack for a performance, in the venue's bookkeeping language. */
 export function packOf(parts: OfflinePackDependencies, records: OfflinePackRecords): Bundle {
   const { at, division } = records
   const all = gathered(parts, records)
@@ -149,7 +149,7 @@ function guests({
   ]
 }
 
-/** Neighbours of which `say` says the same. Seats of which it says nothing are left out. */
+/** Groups adjacent seats for which `say` returns the same text. Seats for which it returns nothing are omitted. */
 function runsOf(seats: readonly Seat[], say: (seat: Seat) => string | undefined) {
   const runs: { said: string | undefined; labels: string[] }[] = []
   for (const seat of seats) {
@@ -206,7 +206,7 @@ function freeSeats(all: Gathered): DocumentSection[] {
   const { seatKind } = catalogues[all.issuer.language].counterText
   const withKind = (row: string, { kind = 'seat' }: Seat) =>
     kind === 'seat' ? row : `${row} (${seatKind[kind]})`
-  /** Each ticket's prices stand once, after the seats. */
+  /** Each ticket type's prices are listed once, after the seats. */
   const prices = new Map<string, Map<string, DocumentLine>>()
   const areas = byArea(all, (areaId, area) => {
     const own = new Set(shareOf(division, area, parts.terminalId))

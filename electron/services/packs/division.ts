@@ -12,7 +12,7 @@ export async function readDivision({ connection }: OfflinePackDependencies, even
   return kv && keyspace.pack.read(kv)
 }
 
-/** Divides the performance among the windows that are running. A window keeps the numbers of its blanks. */
+/** Divides the performance's places among the sales windows that are running. Each window keeps its manual ticket numbers. */
 export function nextDivision(parts: OfflinePackDependencies, eventId: string, before?: Division): Division {
   const { notWindows, blanks: manualTickets } = rulesOf(parts)
   const running = [...new Set([parts.terminalId, ...parts.replica.state.presences.keys()])].sort()
@@ -28,9 +28,9 @@ export function nextDivision(parts: OfflinePackDependencies, eventId: string, be
 }
 
 /**
- * Deals out whole rows, so that parties can sit together: each goes to the window that has the fewest free seats. A row
- * is cut only where a window has its share. Taken seats are dealt too, since they may become free.
- * Free standing places go round.
+ * Allocates whole rows, so that parties can sit together. Each row goes to the window with the fewest available seats,
+ * and is split only when that window reaches its share. Occupied seats are allocated too, since they may become
+ * available. Available standing places are allocated round-robin.
  */
 function dealtSeats({ areas }: EventInventory, windows: number): Division['seats'] {
   const dealt = Array<number>(windows).fill(0)
@@ -64,13 +64,13 @@ function dealtSeats({ areas }: EventInventory, windows: number): Division['seats
   return seats
 }
 
-/** The till that may sell a place. Places that were added later go round by their slots. */
+/** The till that may sell a place. Places added later are allocated round-robin by slot. */
 export function windowOf({ windows, seats }: Division, areaId: string, slot: number): string | undefined {
   const digit = seats[areaId]?.[slot]
   return windows[digit === undefined ? slot % windows.length : Number.parseInt(digit, radix)]
 }
 
-/** The free slots of an area that a till may sell. */
+/** The available slots in an area that a till may sell. */
 export function shareOf(division: Division, area: AreaState, terminalId: string): number[] {
   const { areaId = '', capacity = 0 } = area.area?.value ?? {}
   const slots = area.section?.rows.flatMap(row => row.seats.map(({ slot }) => slot)) ?? [

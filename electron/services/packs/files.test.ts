@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { savedPacksIn } from './files'
 
-it('lists the packs by their starts', async () => {
+it('lists the packs by start time', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'packs-'))
   onTestFinished(() => rm(dataDir, { recursive: true }))
   await mkdir(join(dataDir, 'packs'))

@@ -33,12 +33,12 @@ export type SavedPack = z.infer<typeof savedPack>
 
 export type SavedPacks = ReturnType<typeof savedPacksIn>
 
-/** The packs on a till's disk. Each is a web page for people, and a JSON file from which the till draws it. */
+/** The packs on a till's disk. Each consists of a readable web page and a JSON file from which the till renders it. */
 export function savedPacksIn(dataDir: string) {
   const folder = join(dataDir, 'packs')
   const markOf = (eventId: string) => createHash('sha256').update(eventId).digest('hex').slice(0, 10)
   const names = () => readdir(folder).catch((): string[] => [])
-  /** A damaged file counts as missing, and so is written again. */
+  /** A corrupt file is treated as missing, so it gets rewritten. */
   const readFile = (name: string) => readJsonFile(join(folder, name), savedPack).catch(() => undefined)
   const read = (eventId: string) => readFile(`${markOf(eventId)}.json`)
   const pageName = ({ bundle, eventId }: SavedPack) =>

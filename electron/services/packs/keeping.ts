@@ -8,17 +8,17 @@ import type { SavedPacks } from './files'
 import { type OfflinePackDependencies, rulesOf } from './parts'
 
 const everyMs = 60_000
-/** A very large venue is saved less often: the till rests fifty times as long as it worked, up to a limit. */
+/** A very large venue is saved less often: the till waits fifty times as long as the save took, up to a limit. */
 export const restFactor = 50
-/** What a pack says follows from these. Every erasure writes a setting. */
+/** A pack's contents depend on these kinds of key. Every erasure writes a setting. */
 const kinds = ['order', 'claim', 'event', 'ticket', 'envelope', 'pack', 'user', 'config']
-/** After a change of these, somebody could sell from the old pack what is not theirs to sell. */
+/** After one of these changes, the old pack could let a cashier sell places that are not allocated to them. */
 const urgent = [keyspace.pack.name, keyspace.blank.name, 'config']
 
 /**
- * Saves each performance's pack before its start, keeps it up to date, and removes it when the performance has left the
- * lists, or is cancelled.
- * @param save with `isDue` once the pack's time has come, and until sales end
+ * Saves each performance's pack before it starts, keeps it up to date, and removes it once the performance is no longer
+ * listed or is cancelled.
+ * @param save called with `isDue` from the time the pack is due until sales end
  */
 export function keepPacks(
   parts: OfflinePackDependencies,
@@ -26,7 +26,7 @@ export function keepPacks(
   save: (eventId: string, isDue: boolean) => Promise<void>,
 ): BackgroundJob {
   const { replica, clock } = parts
-  /** The packs after whose saving nothing has changed, and whether they were due then. */
+  /** The packs that are unchanged since they were saved, and whether each was due at the time. */
   let fresh = new Map<string, boolean>()
   const stop = replica.onChange(touched => {
     if (touched.anew || kinds.some(kind => touched.kinds.has(kind))) fresh = new Map()
@@ -41,7 +41,7 @@ export function keepPacks(
     Date.parse(event.start) - rulesOf(parts).minutesBefore * 60_000 <= nowMs &&
     nowMs < Math.max(salesEndMs(event), Date.parse(event.start))
 
-  /** A manager may divide a pack anew after the start, and so give this till a share. */
+  /** A manager may reallocate the seats after the start, which can give this till a share. */
   const hasShare = async ({ eventId, start }: Event, nowMs: number) =>
     Date.parse(start) <= nowMs && (await readDivision(parts, eventId))?.windows.includes(parts.terminalId)
 

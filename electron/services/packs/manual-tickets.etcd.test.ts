@@ -28,7 +28,7 @@ const { startIn } = twoWindowsForEachTest(windows => {
 
 const viewOf = async (orderId: string) => (await told(till.page.orders.view({ orderId }))).value
 
-it('counts a head for each blank, and a door that admits sales admits neither a blank nor a telephone sale', async () => {
+it('counts one admission per manual ticket, and a door that admits sales does not admit manual tickets or phone sales', async () => {
   const { page } = till
   await startIn(30)
   await expect.poll(() => page.door.open({ eventId, admitsSales: true })).toEqual({})
@@ -62,7 +62,7 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   await page.door.admit({ ...who, scanId: newId(), way: 'out' })
   expect(await told(page.door.state())).toMatchObject({ heads: 2, tally: { came: 3, inside: 2 } })
 
-  // The clash gets a seat: its guest is still one person, and comes in again with it.
+  // The double sale gets a seat. Its customer still counts as one person, and re-enters with the new ticket.
   const loss = { orderId: doubleSale.orderId, eventId }
   const lostIn = newId()
   await page.cancelling.giveUp({
@@ -92,7 +92,7 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   expect(await told(page.door.state(), ({ tally }) => tally.sold === 0)).toMatchObject({ heads: 3 })
 })
 
-it('lets a postponed night’s blanks choose, seated or not, typed in before or after, and counts none as come', async () => {
+it('gives a postponed performance’s manual tickets a choice, seated or not, entered before or after, and counts none as admitted', async () => {
   const { page } = till
   await startIn(30)
   const manualTickets = [await enterManualTicket(page, 101, 'A 1'), await enterManualTicket(page, 102, 'A 1')]
@@ -141,7 +141,7 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 
-it('keeps a corrected blank on the night that it was sold for', async () => {
+it('keeps a corrected manual ticket on the date it was sold for', async () => {
   const { page } = till
   await startIn(30)
   const { orderId } = await enterManualTicket(page, 101, 'A 1')
@@ -152,7 +152,7 @@ it('keeps a corrected blank on the night that it was sold for', async () => {
   expect(again.blankTicket?.eventStart).toBe(soldFor)
 })
 
-it('books the sum that was taken for a blank, with a manager’s name on that price', async () => {
+it('records the amount taken for a manual ticket, with a manager’s name against that price', async () => {
   const { page } = till
   const { choice } = found((await page.packs.offers({ eventId, seat: 'A 1' })).offers[0], 'place', 'A 1')
   const orderId = newId()
@@ -164,7 +164,7 @@ it('books the sum that was taken for a blank, with a manager’s name on that pr
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 
-it('books the same blank once, also at two tills at once, unless its order is voided', async () => {
+it('records a manual ticket only once, even at two tills concurrently, unless its order is voided', async () => {
   const { page } = till
   const first = await enterManualTicket(page, 101, 'A 1')
   expect(await enterManualTicket(page, 101, 'A 1', 'cash', first.orderId)).toEqual(first)
@@ -183,7 +183,7 @@ it('books the same blank once, also at two tills at once, unless its order is vo
   expect(await enterManualTicket(other, 101, 'A 2')).toMatchObject({ hasPlace: true })
 })
 
-it('refunds no card when a blank is voided, and books no blank whose seat is in a basket', async () => {
+it('does not refund a card when a manual ticket is voided, and refuses a manual ticket whose seat is in a basket', async () => {
   const { page } = till
   const { orderId } = await enterManualTicket(page, 101, 'A 2', 'card')
   await page.orders.void({ orderId, operationId: newId() })
@@ -192,7 +192,7 @@ it('refunds no card when a blank is voided, and books no blank whose seat is in 
   await expect(enterManualTicket(page, 101, 'A 1')).rejects.toMatchObject({ code: 'BLANK_IN_BASKET' })
 })
 
-it('owes the money of a cancelled night’s blanks, also of a clash and of one that is typed in later', async () => {
+it('owes refunds for a cancelled performance’s manual tickets, including a double sale and one entered later', async () => {
   const { page } = till
   await enterManualTicket(page, 101, 'A 1')
   const { orderId } = await enterManualTicket(page, 102, 'A 1')
@@ -221,7 +221,7 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 
-it('corrects a blank of a cancelled night, until its money has left', async () => {
+it('allows correcting a manual ticket for a cancelled performance until it has been refunded', async () => {
   const { page } = till
   const step = ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() })
   const owed = async () => (await page.cancelling.concerned({ eventId })).parties.flatMap(party => party.money)
@@ -237,7 +237,7 @@ it('corrects a blank of a cancelled night, until its money has left', async () =
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 
-it('finds the order of a cancelled seat, not who had it before, and calls no such seat free', async () => {
+it('finds the order for a cancelled seat rather than its previous owner, and never shows such a seat as available', async () => {
   const { page } = till
   await page.orders.void({ orderId: (await sellSeats(page, 0)).order.orderId, operationId: newId() })
   const { orderId } = (await sellSeats(page, 0)).order
@@ -248,7 +248,7 @@ it('finds the order of a cancelled seat, not who had it before, and calls no suc
   expect(await find('A 2')).toMatchObject({ rows: [], notSold: [] })
 })
 
-it('counts one head for a blank that went out and in again, and was then corrected', async () => {
+it('counts one admission for a manual ticket that left, re-entered and was then corrected', async () => {
   const { page } = till
   await startIn(30)
   await expect.poll(() => page.door.open({ eventId, admitsSales: false })).toEqual({})

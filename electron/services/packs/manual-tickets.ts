@@ -20,7 +20,7 @@ import { type OfflinePackDependencies, performanceOf, rulesOf, tillName } from '
 
 type ManualTicketInput = Input<'packs', 'enter'>
 
-/** Where a blank's guest is now. An exchange or another date has changed the place that was typed in. */
+/** How soon after a void re-entering the same manual ticket is treated as a correction. */
 const correctionMs = 3_600_000
 
 function statusOf(
@@ -31,13 +31,13 @@ function statusOf(
   if (order.status === 'void') return { state: order.blank === undefined ? 'back' : 'void' }
   if (!line && keptGoods(order).length > 0) return { state: 'clash' }
   const { areaName, placeLabel } = line ?? order.lines.at(-1) ?? {}
-  // A clash that got another seat keeps it on the list, also after it has been given back.
+  // A double sale that was given another seat is still listed with that seat after a refund.
   const place = areaName && placeLabel && { areaName, placeLabel, takenBy: undefined }
   if (!line) return { state: dueCalledOff(order).length > 0 ? 'due' : 'back', ...place }
   return { state: line.eventId === eventId ? 'seated' : 'other-date', ...place }
 }
 
-/** The order that has taken over from one whose performance was called off, or else that one. */
+/** Follows rebookings after a cancellation or postponement to the latest order, which may be this one. */
 async function lastOrderOf(connection: OfflinePackDependencies['connection'], order: Order): Promise<Order> {
   const nextId = order.rebooked?.at(-1)?.orderId
   const [next] = nextId ? await readOrders(connection, [nextId]) : []
@@ -74,12 +74,15 @@ export async function readManualTickets(
   return manualTickets.sort((one, other) => one.blank - other.blank)
 }
 
-/** Types in the blank tickets that were sold while the system was down. */
+/** Enters the manual tickets that were sold while the system was down. */
 export function createManualTickets(parts: OfflinePackDependencies) {
   const { connection, replica, selling } = parts
   const { follow } = readingAgain(parts)
 
-  /** A standing blank takes any free slot. In a full area it asks for the first, and so clashes. */
+  /**
+   * A manual standing ticket takes any available slot. In a full area it requests the first slot, which results in a
+   * double sale.
+   */
   function slotOf({ eventId, choice }: ManualTicketInput): number {
     const area = performanceOf(parts, eventId).inventory.areas.get(choice.areaId)
     if (choice.slot !== undefined) return choice.slot
@@ -88,14 +91,14 @@ export function createManualTickets(parts: OfflinePackDependencies) {
     return freeSlots(area.claims, area.area.value.capacity)[0] ?? 0
   }
 
-  /** Until the new date's packs are due, a postponed performance's blanks are those of its old date. */
+  /** Until the packs for the new date are due, a postponed performance's manual tickets belong to the old date. */
   function oldStartOf(eventId: string): string | undefined {
     const { start, postponement } = performanceOf(parts, eventId).event
     const packsDueMs = Date.parse(start) - rulesOf(parts).minutesBefore * 60_000
     return parts.clock.now() < packsDueMs ? postponement?.from : undefined
   }
 
-  /** A blank that was voided in order to be corrected is still the same paper. */
+  /** A manual ticket that was voided for correction is still the same physical ticket. */
   async function correctedStartOf({ eventId, blank: manualTicket }: ManualTicketInput): Promise<string | undefined> {
     const kv = await connection.get(keyspace.blank.key(eventId, String(manualTicket)))
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
@@ -104,7 +107,7 @@ export function createManualTickets(parts: OfflinePackDependencies) {
     return isJustVoided ? before?.blankTicket?.eventStart : undefined
   }
 
-  /** Only a void frees a blank's number: a refunded blank was really sold. */
+  /** Only a void frees a manual ticket's number, because a refunded ticket was actually sold. */
   async function mark({ eventId, blank: manualTicket, orderId, choice }: ManualTicketInput, line: TicketLine) {
     const key = keyspace.blank.key(eventId, String(manualTicket))
     const [kv, claimKv] = await Promise.all([connection.get(key), connection.get(claimKey(line))])
@@ -112,7 +115,7 @@ export function createManualTickets(parts: OfflinePackDependencies) {
     if (before && before.status !== 'void')
       throw new Refusal('BLANK_ENTERED', { blank: manualTicket, number: before.number })
     const claim = claimKv && choice.slot !== undefined ? keyspace.claim.read(claimKv) : undefined
-    // That is often the very sale that the outage interrupted.
+    // This is often the same sale that the outage interrupted.
     if (claim?.state === 'hold')
       throw new Refusal('BLANK_IN_BASKET', { till: tillName(parts, claim.terminalId) })
     const takenBy = claim?.state === 'sale' || claim?.state === 'reservation' ? claim.orderId : undefined
@@ -128,7 +131,7 @@ export function createManualTickets(parts: OfflinePackDependencies) {
   return {
     blanks({ eventId }: { eventId: string }, signal: AbortSignal | undefined) {
       let manualTickets: EnteredManualTicket[] = []
-      // Any new order may be the one that takes over from a blank that was given back.
+      // Any new order may be the rebooking of a returned manual ticket.
       const concerns = ({ kinds, orders }: Touched) =>
         kinds.has(keyspace.blank.name) ||
         manualTickets.some(({ orderId, state }) =>
@@ -146,7 +149,7 @@ export function createManualTickets(parts: OfflinePackDependencies) {
     },
     async enter(by: Approved, typed: ManualTicketInput) {
       const { eventId, orderId, blank: manualTicket, choice, method } = typed
-      // A restore may have lost the division. The paper is then all there is.
+      // A restore may have lost the allocation, in which case the printed ticket is the only record.
       const division = await readDivision(parts, eventId)
       if (division?.series.every(till => !manualTicketsOf(division, till).includes(manualTicket)))
         throw new Refusal('BLANK_UNKNOWN', { blank: manualTicket })

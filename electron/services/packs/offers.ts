@@ -8,7 +8,7 @@ import { isComp } from '#shared/users/approvals'
 import { type EventInventory, type ReplicaState, venueCharges } from '../../data/replica'
 import { freeToAll } from '../settings'
 
-/** The prices, with the fee, at which one person gets a place without a supervisor. A standing place has no zone. */
+/** The single-person prices, including the fee, that need no supervisor approval. A standing place has no zone. */
 export function offersAt(
   state: ReplicaState,
   inventory: EventInventory,
@@ -35,20 +35,23 @@ export function offersAt(
     )
 }
 
-/** Row and seat need a gap between them only if the row ends in a digit. */
+/** Row and seat need a separator only if the row ends in a digit. */
 function isNamed(typed: string, row: string, seat: string): boolean {
   const words = typed.trim().split(/[\s,/-]+/)
   if (words.length === 1) return !/\d$/.test(row) && joined(typed) === joined(row + seat)
   return joined(words.slice(0, -1).join('')) === joined(row) && joined(words.at(-1) ?? '') === joined(seat)
 }
 
-/** The offers for a typed seat in every section that has it or that is typed before it, or without a seat those of the standing areas that the text names. */
+/**
+ * The offers for a typed seat, in the section typed before it or else in every section that has it. If no seat is typed,
+ * the offers for the matching standing areas.
+ */
 export function offersFor(
   state: ReplicaState,
   inventory: EventInventory,
   typed: string,
 ): ManualTicketOffer[] {
-  // A blank has one seat, so a range names none.
+  // A manual ticket has one seat, so a range matches nothing.
   const isSought = seeksSeat(/\d ?[-–] ?\d/.test(typed) ? '' : typed)
   return [...inventory.areas].flatMap(([areaId, { area, section }]) => {
     if (!section)

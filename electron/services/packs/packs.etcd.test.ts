@@ -43,7 +43,7 @@ const { startIn } = twoWindowsForEachTest(windows => {
   keys = windows.keys
 }, clock)
 
-/** Lets the tills' next minute come, as often as it takes. */
+/** Advances the tills' clocks a minute at a time until the expectation passes. */
 const inTime = <T>(read: () => Promise<T>) => expect.poll(() => nextMinute().then(read), { timeout: 20_000 })
 const packCounts = () =>
   Promise.all([till.page, other].map(async page => (await page.standstill.packs()).packs.length))
@@ -58,7 +58,7 @@ async function packAt({ dataDir }: { dataDir: string }) {
   return { html, free, blanks: pack.bundle.tickets.map(({ orderNumber }) => orderNumber) }
 }
 
-it('saves and prints a pack before the start, gives each free seat to one window, and removes the pack afterwards', async () => {
+it('saves and prints a pack before the start, allocates each available seat to one window, and removes the pack afterwards', async () => {
   const { page, printer } = till
   await page.packs.setRules({ prints: true, blanks: 2 })
   const sale = newSale()
@@ -91,7 +91,7 @@ it('saves and prints a pack before the start, gives each free seat to one window
   await printer.printed(6)
   expect(printer.sheets.flatMap(({ code }) => code ?? [])).toEqual([])
 
-  // The second till's pack is on paper, while the first one's follows a void.
+  // The second till's pack is already printed, while the first till's pack is updated after a void.
   await other.orders.void({ orderId: sale.orderId, operationId: newId() })
   await inTime(async () => (await packAt(till)).free.length).toBe(12)
   const later = await packAt(till)
@@ -111,7 +111,7 @@ it('saves and prints a pack before the start, gives each free seat to one window
   await inTime(() => readdir(join(till.dataDir, 'packs'))).toEqual([])
 })
 
-it('strikes a seat that was sold just before the cluster went', async () => {
+it('strikes out a seat that was sold just before the cluster went down', async () => {
   const cluster = await workerCluster()
   const proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
   onTestFinished(() => proxy.close())
@@ -134,7 +134,7 @@ it('strikes a seat that was sold just before the cluster went', async () => {
   await expect.poll(async () => (await packAt(third)).free, { timeout: 20_000 }).not.toContain('A1')
 })
 
-it('gives a blank its seat after sales have ended, and books only its money if the seat is taken', async () => {
+it('gives a manual ticket its seat after sales have ended, and records only the payment if the seat is taken', async () => {
   const { page } = till
   const { order } = await sellSeats(other, 0)
   await page.packs.save({ eventId })
@@ -164,7 +164,7 @@ it('gives a blank its seat after sales have ended, and books only its money if t
   await expect(enterManualTicket(page, 121, 'B 1')).rejects.toMatchObject({ code: 'BLANK_UNKNOWN' })
 })
 
-it('drops a typed blank from the pack, and a cancelled night’s pack from the disk, at once', async () => {
+it('immediately removes an entered manual ticket from the pack, and a cancelled performance’s pack from the disk', async () => {
   await till.page.packs.save({ eventId })
   await enterManualTicket(till.page, 101, 'A 1')
   await expect.poll(async () => (await packAt(till)).blanks[0], { timeout: 20_000 }).toBe('102')
@@ -172,7 +172,7 @@ it('drops a typed blank from the pack, and a cancelled night’s pack from the d
   await expect.poll(packCounts, { timeout: 20_000 }).toEqual([0, 0])
 })
 
-it('opens a pack without a sign-in at a till that starts while the cluster is gone', async () => {
+it('opens a pack without signing in at a till that starts while the cluster is unreachable', async () => {
   await other.packs.save({ eventId })
   await second.app.close()
   const proxy = await startFaultProxy((await workerCluster()).endpoints[0] ?? '')

@@ -20,9 +20,9 @@ export function createPacks(parts: OfflinePackDependencies) {
   const { replica, terminalId, paper, computer, signal: ending, log } = parts
   const files = savedPacksIn(computer.dataDir)
   const { follow, refresh } = readingAgain(parts)
-  /** An earlier state must never be written over a later one. */
+  /** An older state must never overwrite a newer one. */
   const turns = bulkhead(1, Number.MAX_SAFE_INTEGER)
-  /** Reads have their own queue, so that one which waits for a lost cluster holds up no writing. */
+  /** Reads have their own queue, so that a read waiting for an unreachable cluster does not block writes. */
   const reads = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const lastRead = new Map<string, OfflinePackRecords>()
 
@@ -57,7 +57,7 @@ export function createPacks(parts: OfflinePackDependencies) {
       return pack
     })
 
-  /** Needs no cluster. */
+  /** Works without the cluster. */
   const write = (eventId: string) =>
     change(eventId, async before => {
       const records = found(lastRead.get(eventId), 'event', eventId)
@@ -78,7 +78,7 @@ export function createPacks(parts: OfflinePackDependencies) {
       }
     })
 
-  /** The first till to save divides the seats, and all others find its division. */
+  /** The first till to save allocates the seats, and the others use its allocation. */
   const save = (eventId: string) =>
     reads.execute(async () => {
       const division = await editRecord(parts, divisionOf({ username: terminalId }, eventId), now =>
@@ -93,7 +93,7 @@ export function createPacks(parts: OfflinePackDependencies) {
     return turns.execute(() => files.remove(eventId))
   }
 
-  /** It is noted before it is sent, so that a restart prints no second set of blanks. */
+  /** The print is recorded before it is sent, so that a restart does not print a second set of manual tickets. */
   async function print({ eventId }: OfEvent) {
     if (!paper.printsTickets()) throw new Refusal('NO_PRINTER', {})
     const note = (state: SavedPack['paper']) =>
@@ -124,11 +124,11 @@ export function createPacks(parts: OfflinePackDependencies) {
     print,
     striking: strikeSoldSeats(parts, async eventId => {
       if (lastRead.has(eventId)) await write(eventId)
-      // The pack is from before a restart.
+      // The pack was saved before a restart.
       else if (!computer.isInFoyer && (await files.read(eventId))) await save(eventId)
     }),
     keeping: keepPacks(parts, { ...files, remove }, async (eventId, isDue) => {
-      // A computer in the foyer belongs to the guests, who must not find each other's names on it.
+      // A computer in the foyer is used by customers, who must not be able to see each other's names.
       if (computer.isInFoyer) return
       const pack = await save(eventId)
       if (isDue && !pack.paper && rulesOf(parts).prints && paper.printsTickets()) await print(pack)

@@ -12,7 +12,7 @@ const tag = (name: string, text = '') => `<${name}>${escaped(text)}</${name}>`
 const line = ({ label, value, look }: DocumentLine) =>
   `<p class="${look ?? ''}">${tag('span', label)}${tag('span', value)}</p>`
 
-/** The pack as one file for any browser. Unlike a PDF, it costs a selling till next to nothing to write it again. */
+/** The pack as a single file for any browser. Unlike a PDF, it is cheap enough to rewrite while the till is selling. */
 export function webPageOf({ title, lists, tickets }: Bundle): string {
   const pages = lists.flatMap(list => [
     `<section>${tag('h1', `${list.title} · ${list.number}`)}`,

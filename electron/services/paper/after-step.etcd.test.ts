@@ -16,7 +16,7 @@ const { eventId, hall } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
 describe('after a step on an order', () => {
-  it('prints the new tickets of an exchange alone, once, however often it is sent', async () => {
+  it('prints only the new tickets of an exchange, once, however often the request is sent', async () => {
     await using till = await startPrintingTill({ printsReceipt: true })
     const { page, printer } = till
     const { order } = await sellSeats(page, 3, 4)
@@ -36,14 +36,14 @@ describe('after a step on an order', () => {
     await page.orders.settleStep({ orderId: step.orderId, operationId: step.operationId })
     await printer.printed(4)
     await until(page, desk => desk.jobs.length === 2 && jobIs('printed')(desk))
-    // Nothing was paid or given back: no receipt, and the drawer stays shut.
+    // Nothing was paid or refunded, so there is no receipt and the drawer stays shut.
     expect(printer.sheets.slice(3).map(seatOn)).toEqual(['B 6'])
     expect(printer.kicks).toBe(1)
     const door = await doorOf(till.namespace)
     expect(door(printer.sheets[3]?.code)).toMatchObject({ outcome: 'genuine', ticket: place(15) })
   })
 
-  it('prints a seat that the order had before once more, on an issue above every paper that is out', async () => {
+  it('reprints a seat that the order had before, with a higher issue number than any earlier ticket', async () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const { order } = await sellSeats(page, 3)
@@ -67,7 +67,7 @@ describe('after a step on an order', () => {
     ])
   })
 
-  it('prints both tickets of a swap, each with the place it has now', async () => {
+  it('prints both tickets of a swap, each with its new place', async () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const one = await sellSeats(page, 0)
@@ -90,7 +90,7 @@ describe('after a step on an order', () => {
     )
   })
 
-  it('opens the drawer and prints a receipt for cash that is given back, and no ticket', async () => {
+  it('opens the drawer and prints a receipt, but no ticket, for a cash refund', async () => {
     await using till = await startPrintingTill({ printsReceipt: true })
     const { page, printer } = till
     const { order } = await sellSeats(page, 6)
@@ -103,7 +103,7 @@ describe('after a step on an order', () => {
     )
   })
 
-  it('prints what was paid another way when the card device took nothing', async () => {
+  it('prints a sale that was paid another way after the card terminal took no payment', async () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const sale = newSale()

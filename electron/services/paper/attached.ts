@@ -12,24 +12,24 @@ import type { SystemPrinters } from './system/host'
 import { systemOutlet } from './system/outlet'
 import { createRawPrinter } from './system/raw-printer'
 
-/** The printers that the till's settings name now, and their last known states. A new address is a new printer. */
+/** The printers in the till's current settings, and their last known states. A new address counts as a new printer. */
 export interface Attached {
   view(): PrinterView
   /**
    * Prints each piece on its printer, in order.
-   * @throws PrinterFailure, also if the till has no printer for a piece; the reason of the signal
+   * @throws PrinterFailure, including when the till has no printer for a piece; the signal's abort reason
    */
   print(pieces: readonly PrintItem[], hooks: PrintHooks): Promise<void>
   openDrawer(): Promise<DrawerOutcome>
-  /** Asks the printers for their states. Call it between two jobs. */
+  /** Queries the printers' status. Call it between jobs. */
   look(): Promise<void>
-  /** The settings have changed. What is printing on a printer that they no longer name fails. */
+  /** Call when the settings change. Anything printing on a printer that is no longer configured fails. */
   changed(): void
   /** Whether one of the printers is behind a print queue. */
   hasQueue(): boolean
 }
 
-/** An outlet, and what tells its printer from others. */
+/** An outlet, with the key that identifies its printer. */
 interface AttachedPrinter extends Outlet {
   key: string
   /** The name of its print queue. */
@@ -45,7 +45,7 @@ export function attachPrinters(options: {
 }): Attached {
   const { settings, printers, log, onChange } = options
   const states = new Map<string, PrinterView['state']>()
-  /** What the system calls each printer for people, once it has listed it. */
+  /** Each printer's display name, once the system has listed it. */
   const labels = new Map<string, string>()
   let last: { key: string; printer: Printer } | undefined
   let running: { key: string; dropped: AbortController } | undefined
@@ -81,7 +81,7 @@ export function attachPrinters(options: {
     needsDesktop: !printers,
   })
 
-  /** The same object for both, if one roll printer takes all. */
+  /** Both are the same object if one roll printer prints everything. */
   const outlets = (): Record<PrintItem['on'], AttachedPrinter | undefined> => {
     const { printer, systemPrinter } = settings() ?? {}
     const roll = printer && ofRoll(printer)
@@ -100,7 +100,7 @@ export function attachPrinters(options: {
     onChange()
   }
 
-  /** Prints the pieces of a job that follow `from` earlier ones. */
+  /** Prints some of a job's pieces; `from` is the number of pieces before them. */
   async function printOn(outlet: AttachedPrinter, pieces: readonly PrintItem[], from: number, hooks: PrintHooks) {
     const dropped = new AbortController()
     running = { key: outlet.key, dropped }

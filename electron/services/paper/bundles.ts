@@ -9,7 +9,7 @@ import { ticketsOnSheet } from './drawing/ticket-page'
 import { pieceOf } from './printable'
 import type { Spool } from './spool'
 
-/** Lists, and tickets that belong to no order. It has all its words, so it can be drawn without the cluster. */
+/** Lists, and tickets that do not belong to an order. A bundle contains all its text, so it can be drawn without the cluster. */
 export interface Bundle {
   title: string
   lists: HeadedDocument[]
@@ -28,7 +28,7 @@ export async function bundlePdf(bundle: Bundle): Promise<Buffer> {
   })
 }
 
-/** Prints a little at a time, so that a sale's tickets come between. Ticket stock takes no lists. */
+/** Prints in small batches, so that a sale's tickets can be printed in between. Lists are not printed on ticket stock. */
 export async function printBundle(
   spool: Spool,
   printers: TillPrinters | undefined,

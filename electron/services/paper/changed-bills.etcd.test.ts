@@ -19,7 +19,7 @@ const venue = {
   languages: allEnglish,
 }
 
-it('corrects an invoice when one of its dates is cancelled, and mails it with the new sum', async () => {
+it('corrects an invoice when one of its dates is cancelled, and emails it with the new total', async () => {
   using provider = await startProvider()
   await using foyer = await startFoyer(keys => openDates(keys, dates))
   const { staff } = foyer
@@ -51,7 +51,7 @@ it('corrects an invoice when one of its dates is cancelled, and mails it with th
   })
 }, 90_000)
 
-it('marks a donation that went back on the receipt', async () => {
+it('marks a refunded donation on the receipt', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, dates))
   const { staff } = foyer
   const goods = [5_00, 5_00].map(priceMinor => ({ kind: 'donation' as const, priceMinor }))

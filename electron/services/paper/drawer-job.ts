@@ -8,8 +8,9 @@ import { certainMs, type PrintJournal, type StoredJob } from './journal'
 export type DrawerJob = StoredJob & Required<Pick<StoredJob, 'drawer'>>
 
 /**
- * The print job for a paper of the drawer. Each paper has one `jobId`, so the journal knows whether it was out before.
- * Only the till that made the record gives out the original, and only once. An X report has no copies.
+ * The print job for a cash drawer document. Each document has a fixed `jobId`, so the journal shows whether it was
+ * printed before. Only the till that created the record issues the original, and only once. An X report is never marked
+ * as a copy.
  */
 export function drawerJob(
   { journal, terminalId, clock }: Uses<'terminalId' | 'clock'> & { journal: PrintJournal },
@@ -32,7 +33,7 @@ export function drawerJob(
   }
 }
 
-/** Whether some of this paper may have left the till before. */
+/** Whether any part of this document may already have been issued. */
 export function wasOut(journal: PrintJournal, jobId: string): boolean {
   const record = journal.jobs.get(jobId)
   return record !== undefined && (record.sent > 0 || record.job.drawer?.isCopy === true)
@@ -45,7 +46,7 @@ function aboutOf(subject: DocumentSubject): { number: number; at: string; termin
   return { number: shift.number, at }
 }
 
-/** How a page asks for this paper. */
+/** The name by which the UI requests this document. */
 export function nameOf(subject: DocumentSubject): DrawerDocumentName {
   if (subject.is === 'slip') return { is: 'slip', day: subject.movement.day, number: subject.movement.number }
   const { shift } =

@@ -18,7 +18,7 @@ const textsOf = ({ sheets }: FakePrinter) => sheets.map(({ lines }) => lines.joi
 const attach = ({ manager }: DrawerTill, { port }: FakePrinter) =>
   manager.paper.setPrinter({ ...step(), printer: settingsFor(port, { printsTickets: false }) })
 
-it('opens the drawer for a tray and a movement, prints slip and Z report by itself, and marks a second print', async () => {
+it('opens the drawer for a tray and a movement, prints the slip and Z report automatically, and marks a second print', async () => {
   await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
   const [till, office] = [await venue.start(), await venue.start()]
@@ -59,7 +59,7 @@ it('opens the drawer for a tray and a movement, prints slip and Z report by itse
   await expect(page.paper.printDrawerPaper(unknown)).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
-it('asks about a Z report whose paper ended in the middle, also after a restart, and then prints a copy', async () => {
+it('prompts about a Z report that ran out of paper halfway, even after a restart, and then prints a copy', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-z-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using venue = await startDrawerVenue()
@@ -82,7 +82,7 @@ it('asks about a Z report whose paper ended in the middle, also after a restart,
   expect(textsOf(printer)).toEqual([expect.stringMatching(/Z report.*COPY/s)])
 })
 
-it('offers the original of a Z report that never reached the print journal, unless it left as a PDF', async () => {
+it('offers the original of a Z report that never reached the print journal, unless it was issued as a PDF', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-z-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using venue = await startDrawerVenue()
@@ -103,7 +103,7 @@ it('offers the original of a Z report that never reached the print journal, unle
   expect(textsOf(printer).map(text => text.includes('COPY'))).toEqual([false, true])
 })
 
-it('says that the drawer stayed shut at a cash sale, until it opens again', async () => {
+it('reports that the drawer stayed shut after a cash sale, until it opens again', async () => {
   await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
   const till = await venue.start()

@@ -22,15 +22,15 @@ import { isDone, type PrintJournal, type StoredJob } from './journal'
 import type { PrintSettings } from './settings'
 import type { Spool } from './spool'
 
-/** X and Z reports, provisional counts and slips, and the cash drawer for trays and movements. */
+/** Prints X and Z reports, provisional counts and slips, and opens the cash drawer for trays and movements. */
 export interface DrawerDocuments extends Service<'paper', 'printDrawerPaper' | 'drawerPdf', SessionUser> {
-  /** Prints what a step on the drawers puts on paper, and opens the cash drawer if a hand must reach into it. */
+  /** Prints the documents for a drawer operation, and opens the cash drawer if the cashier needs access to it. */
   afterDrawer(done: DrawerDone): void
-  /** Asks the cashier about a Z report that this till made just before it died. @throws ClusterFailure */
+  /** Prompts the cashier about a Z report that this till created just before it crashed. @throws ClusterFailure */
   recoverClosings(): Promise<void>
 }
 
-/** What paper needs of the drawers. */
+/** What the print service needs from the drawer service. */
 export interface DrawerSources extends Service<'drawers', 'closing'> {
   readonly state: ObservableState<DrawersState>
   interim(by: SessionUser, step: Input<'drawers', 'interim'>): Promise<Interim>
@@ -75,7 +75,7 @@ export function createDrawerPapers(options: DrawerDocumentOptions): DrawerDocume
     return done.is === 'closed' ? { is: 'z', closing: done.closing } : undefined
   }
 
-  /** The job of the same paper, if that is still to be printed or asked about. */
+  /** Whether a job for the same document is still waiting to be printed or for the cashier's decision. */
   const isOpen = ({ jobId }: StoredJob) => {
     const record = journal.jobs.get(jobId)
     return record !== undefined && !isDone(record)

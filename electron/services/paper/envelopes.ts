@@ -4,11 +4,11 @@ import { isDone, type PrintJournal, type StoredJob } from './journal'
 import type { Spool } from './spool'
 
 export interface EnvelopeJob {
-  /** Waits through every problem of the printer. @returns false if the cashier drops the job, or `signal` aborts */
+  /** Keeps waiting through any printer problem. @returns false if the cashier dismisses the job or `signal` aborts */
   cameOut(signal: AbortSignal): Promise<boolean>
 }
 
-/** Adds the job, unless the journal has it: then it goes on after its last confirmed piece. */
+/** Adds the job. If it is already in the journal, it resumes after its last confirmed piece. */
 export async function queueEnvelope(
   { spool, journal, desk }: { spool: Spool; journal: PrintJournal; desk: Feed<PrintStatus, PrintStatus> },
   job: StoredJob,

@@ -37,7 +37,7 @@ async function charge(till: PrintingTill, charges: Charges) {
   await editEvent(till, { name: newId() })
 }
 
-/** Sells a seat of 40 and a standing place of 15 with a voucher, whose code is typed in small letters. */
+/** Sells a seat at 40 and a standing place at 15 with a voucher, whose code is typed in lower case. */
 async function sellWith({ page }: PrintingTill, discount: VoucherSettings['discount']) {
   await page.codes.setVoucher({ operationId: newId(), code: 'PRESS10', wanted: { name: 'Press', discount } })
   const ids = newSale()
@@ -76,14 +76,14 @@ it('prints the new date and name of an event that was moved after a reservation,
 })
 
 describe('a voucher', () => {
-  it('with a set price puts that price on each ticket, and gives it back', async () => {
+  it('with a fixed price puts that price on each ticket, and refunds that price', async () => {
     await using till = await startPrintingTill()
     const order = await sellWith(till, { kind: 'set-price', priceMinor: 10_00 })
     for (const ticket of await printed(till, 2)) expect(ticket).toContain('€10.00')
     expect(order.lines.map(line => refundableMinor(order, [line]))).toEqual([10_00, 10_00])
   })
 
-  it('that is worth more than its tickets makes them free, and gives nothing back', async () => {
+  it('that is worth more than its tickets makes them free, and refunds nothing', async () => {
     await using till = await startPrintingTill()
     const order = await sellWith(till, { kind: 'amount', amountMinor: 80_00 })
     expect([order.totalMinor, order.discounts[0]?.amountMinor, refundableMinor(order, order.lines)]).toEqual([
@@ -92,7 +92,7 @@ describe('a voucher', () => {
   })
 })
 
-it('rounds tax once for the sum, and keeps the rate of the sale for a refund', async () => {
+it('rounds tax once on the total, and uses the sale’s rate for a refund', async () => {
   await using till = await startPrintingTill({ printsTickets: false, printsReceipt: true })
   await charge(till, { tax: { name: 'VAT', basisPoints: 700 } })
   const { order } = await sellSeats(till.page, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9)
@@ -111,7 +111,7 @@ it('rounds tax once for the sum, and keeps the rate of the sale for a refund', a
   expect(taxesIn(after)).toMatchObject([{ basisPoints: 700, amountMinor: 26_17 }])
 })
 
-it('asks for francs in coins that exist, and prints the rounding as a line', async () => {
+it('rounds francs to coins that exist, and prints the rounding as a line', async () => {
   await using till = await startPrintingTill({ printsTickets: false, printsReceipt: true })
   await editEvent(till, { currency: 'CHF' })
   const order = await sellWith(till, { kind: 'amount', amountMinor: 46_09 })

@@ -4,14 +4,14 @@ import type { StoredJob } from './journal'
 import type { PrintItem } from './printable'
 import type { Spool } from './spool'
 
-/** Forty tickets come out well within this time. */
+/** Forty tickets print well within this time. */
 const patienceMs = 90_000
 const slipPatienceMs = 10_000
 
 /**
- * Prints a job for which no cashier is there to mend the printer. A job that meets a problem is dropped, so that it
- * never comes out later for whoever stands there then.
- * @returns whether all of it came out
+ * Prints a job with no cashier on hand to fix the printer. If there is a problem, the job is dropped, so that it never
+ * prints later in front of another customer.
+ * @returns whether the whole job was printed
  */
 export async function printNow(
   spool: Spool,
@@ -29,7 +29,7 @@ export async function printNow(
   return false
 }
 
-/** The same for a slip, which is in no journal. @returns whether it came out */
+/** Like `printNow`, for a slip, which is not journalled. @returns whether it was printed */
 export async function printSlipNow(spool: Spool, piece: PrintItem): Promise<boolean> {
   await spool.look()
   return spool.printer().state === 'ready' && spool.slip(piece, AbortSignal.timeout(slipPatienceMs))

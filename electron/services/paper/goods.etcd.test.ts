@@ -15,7 +15,7 @@ async function startRaised(printing: Partial<PrinterSettings> = {}) {
   return till
 }
 
-it('prints a sold gift card with its code, and a receipt with the tax of each rate and without that code', async () => {
+it('prints a sold gift card with its code, and a receipt that shows tax by rate but not the code', async () => {
   await using till = await startRaised({ printsReceipt: true })
   const { page, printer } = till
   const articleOf = async (articleId: string, priceMinor: number, basisPoints: number) => {
@@ -53,7 +53,7 @@ it('prints a sold gift card with its code, and a receipt with the tax of each ra
   expect(pdf.fileName).toBe(`tickets-${order.number}.pdf`)
 })
 
-it('gives a deposit a receipt that says what is left, and keeps the drawer shut when the rest is no cash', async () => {
+it('prints a deposit receipt with the balance due, and keeps the drawer shut when the balance is not paid in cash', async () => {
   await using till = await startRaised()
   const { page, printer } = till
   const sale = newSale()
@@ -76,7 +76,7 @@ it('gives a deposit a receipt that says what is left, and keeps the drawer shut 
   expect(printer.kicks).toBe(1)
 })
 
-it('gives a refund a receipt of its own, with its seat, its sum and a line to sign', async () => {
+it('prints a separate refund receipt, with the seat, the amount and a signature line', async () => {
   await using till = await startRaised({ printsReceipt: true })
   const { page, printer } = till
   const sale = newSale()
@@ -89,7 +89,7 @@ it('gives a refund a receipt of its own, with its seat, its sum and a line to si
   expect(textsOf(till)[3]).toMatch(/Refund receipt.*and deductions +−?-?€5\.00.*Refund +€35\.00.*signature/s)
 })
 
-it('prints the gift card that a guest takes for a cancelled performance', async () => {
+it('prints the gift card that a customer accepts for a cancelled performance', async () => {
   await using till = await startRaised()
   const { page, printer } = till
   const orderId = newId()

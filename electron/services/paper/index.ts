@@ -21,7 +21,7 @@ type PrintDependencies = {
   drawers: Drawers
   orders: Orders
   signing: SigningService
-  /** The printers that the system lists, where the host can print on them. */
+  /** The system's printers, if the host can print to them. */
   printers?: SystemPrinters | undefined
 }
 

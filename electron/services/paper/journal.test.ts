@@ -24,7 +24,7 @@ const job: StoredJob = {
 }
 
 describe('the print journal', () => {
-  it('knows after a restart what was sent and what is surely out', async () => {
+  it('remembers after a restart what was sent and what was definitely printed', async () => {
     const before = await openPrintJournal(path(), quietLog, now)
     await before.pending(job)
     await before.sent('j1', 1)
@@ -40,7 +40,7 @@ describe('the print journal', () => {
     await last.close()
   })
 
-  it('cuts a torn line off and passes one over that it cannot read', async () => {
+  it('truncates a torn line and skips an unreadable one', async () => {
     const before = await openPrintJournal(path(), quietLog, now)
     await before.pending(job)
     await before.close()
@@ -54,7 +54,7 @@ describe('the print journal', () => {
     await last.close()
   })
 
-  it('forgets what is done and long past, and keeps what is not done, however old', async () => {
+  it('removes old finished jobs, and keeps unfinished jobs however old they are', async () => {
     const before = await openPrintJournal(path(), quietLog, now)
     const longAgo = '2026-01-02T19:00:00Z'
     for (const jobId of ['done', 'given-up', 'half', 'new']) {
@@ -91,7 +91,7 @@ describe('the print journal', () => {
     await after.close()
   })
 
-  it('opens as it was when a crash left a shorter one half written', async () => {
+  it('opens unchanged when a crash left its compacted copy half written', async () => {
     const before = await openPrintJournal(path(), quietLog, now)
     await before.pending(job)
     await before.close()

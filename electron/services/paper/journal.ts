@@ -4,28 +4,28 @@ import { cutTornLine, linesOf, openJournalFile } from '../../platform/files/jour
 import { writeWhole } from '../../platform/files/write-whole'
 import type { Log } from '../../platform/logging/log'
 
-/** A print job for an order. Its pieces of paper are a header slip, the tickets for these places, the gift cards, then the receipt. */
+/** A print job for an order. Its pieces are a header slip, the tickets for these places, the gift cards and then the receipt. */
 export interface StoredJob {
   jobId: string
   orderId: string
   number: string
-  /** A slip with the guest's name comes first. */
+  /** Whether a slip with the customer's name is printed first. */
   hasHeader?: boolean
-  /** With the issue each was printed at. */
+  /** Each with the issue number at which it was printed. */
   places: (Place & { issue?: number })[]
   /** Positions in the order's goods. */
   gifts?: number[]
   receipt: boolean
-  /** The number of the order's newest receipt when the job was made, if the job prints that. */
+  /** If the job prints a receipt, the number of the order's newest receipt when the job was created. */
   receiptNumber?: string | undefined
-  /** That receipt is a refund's own. */
+  /** Whether that receipt is a refund receipt. */
   isRefund?: boolean
   at: string
-  /** The job is for a paper of the drawer instead: `orderId` is empty, and this takes the place of the receipt. */
+  /** Set if the job is for a cash drawer document. `orderId` is then empty, and the document replaces the receipt. */
   drawer?: { subject: DocumentSubject; isCopy: boolean }
 }
 
-/** A job and how far it got. Pieces below `printed` are out; those up to `sent` may be. */
+/** A job and its progress. Pieces below `printed` have been printed; those up to `sent` may have been. */
 export interface JobRecord {
   job: StoredJob
   sent: number
@@ -42,12 +42,15 @@ type PrintJournalLine =
 const rememberedJobs = 5_000
 /** How long a finished job is remembered: 90 days. */
 const rememberedMs = 90 * 86_400_000
-/** For so long the journal certainly remembers a paper. After that, a paper that it does not know is a copy. */
+/**
+ * The journal is guaranteed to remember a document for this long. An older document that is not in the journal is treated
+ * as a copy.
+ */
 export const certainMs = 24 * 3_600_000
 
 /**
- * The terminal's own memory of what it printed. A piece of paper is written down, on disk, before its first byte
- * leaves: after a crash the terminal knows which may have come out, and asks a person instead of printing them again.
+ * The terminal's local record of what it has printed. Each piece is recorded on disk before its first byte is sent. After
+ * a crash, the terminal can tell which pieces may have been printed, and prompts the cashier instead of reprinting them.
  */
 export interface PrintJournal {
   readonly jobs: ReadonlyMap<string, JobRecord>
@@ -55,7 +58,7 @@ export interface PrintJournal {
   pending(job: StoredJob): Promise<void>
   /** Records that this many pieces may have been printed. Resolves when that is safely on disk. */
   sent(jobId: string, pieces: number): Promise<void>
-  /** Written at once; reaches the disk a moment later. */
+  /** Written immediately, and flushed to disk a moment later. */
   confirmed(jobId: string, pieces: number): void
   dismissed(jobId: string): Promise<void>
   close(): Promise<void>
@@ -68,8 +71,8 @@ export const piecesOf = ({ hasHeader, places, gifts = [], receipt }: StoredJob) 
 export const isDone = ({ job, printed, dismissed }: JobRecord) => dismissed || printed >= piecesOf(job)
 
 /**
- * Opens (or creates) the journal at `path`. A line torn by a crash is cut off; its piece was never sent. Old finished
- * jobs are removed from the file. Unfinished jobs stay, however old they are.
+ * Opens or creates the journal at `path`. A line torn by a crash is truncated, since its piece was never sent. Old
+ * finished jobs are removed from the file. Unfinished jobs are kept, however old they are.
  * @param now milliseconds since the epoch
  */
 export async function openPrintJournal(path: string, log: Log, now: number): Promise<PrintJournal> {
@@ -135,7 +138,7 @@ function linesAbout({ job, sent, printed, dismissed }: JobRecord): PrintJournalL
   ]
 }
 
-/** A disk that is full leaves the file as it was. */
+/** If the disk is full, the file is left unchanged. */
 async function rewrite(path: string, lines: readonly PrintJournalLine[], log: Log): Promise<void> {
   try {
     await writeWhole(path, lines.map(line => `${JSON.stringify(line)}\n`).join(''))

@@ -52,7 +52,7 @@ async function startAgain({ namespace, dataDir }: PrintingTill) {
 const numbers = ({ sheets }: FakePrinter) => sheets.map(seatOn)
 
 describe('a terminal that is killed', () => {
-  it('before a byte of a ticket left sends none by itself, and all of them when somebody says so', async () => {
+  it('before sending any ticket data prints nothing automatically, and all tickets on request', async () => {
     await using till = await startPrintingTill()
     const order = await killedAfter(till, 'out-of-paper', printer => printer.asked(1))
     await till.printer.become('well')
@@ -69,7 +69,7 @@ describe('a terminal that is killed', () => {
     expect(numbers(till.printer)).toEqual(['A 10', 'A 5', 'A 6', 'A 7'])
   })
 
-  it('between sending and hearing that it is printed asks a person about what may be out', async () => {
+  it('between sending and confirmation prompts about the tickets that may have been printed', async () => {
     await using till = await startPrintingTill()
     const order = await killedAfter(till, 'stuck', printer => printer.printed(2))
     await till.printer.become('well')
@@ -82,7 +82,7 @@ describe('a terminal that is killed', () => {
     expect(till.printer.sheets).toHaveLength(2)
   })
 
-  it('after the first of three was confirmed prints the other two, on somebody’s word, and never the first again', async () => {
+  it('after the first of three was confirmed prints the other two on request, and never reprints the first', async () => {
     await using till = await startPrintingTill()
     const order = await killedAfter(till, 'stuck-after-one', printer => printer.printed(3))
     await till.printer.become('well')
@@ -95,7 +95,7 @@ describe('a terminal that is killed', () => {
     expect(numbers(till.printer)).toEqual(['A 5', 'A 6', 'A 7', 'A 6', 'A 7'])
   })
 
-  it('when everything was confirmed has nothing to ask, and the same sale sent again prints nothing', async () => {
+  it('after everything was confirmed does not prompt, and prints nothing when the same sale is resent', async () => {
     await using till = await startPrintingTill()
     const order = await killedAfter(till, 'well', async printer => {
       await printer.printed(3)

@@ -26,7 +26,7 @@ async function printed({ printer }: PrintingTill, count: number) {
   return printer.sheets.map(({ lines }) => lines.join('\n'))
 }
 
-it('prints ticket, receipt, test ticket, test page and invoice of a German venue without an English word', async () => {
+it('prints a German venue’s ticket, receipt, test ticket, test page and invoice without any English', async () => {
   await using till = await germanVenue()
   const { page } = till
   await sellSeats(page, 0)
@@ -58,7 +58,7 @@ it('prints ticket, receipt, test ticket, test page and invoice of a German venue
   ).toEqual([])
 })
 
-it('gives a guest tickets in their language, also when reprinted, and the receipt in the venue’s', async () => {
+it('prints tickets and reprints in the customer’s language, and the receipt in the venue’s', async () => {
   await using till = await germanVenue()
   const { page } = till
   const sale = newSale()

@@ -9,7 +9,7 @@ import { currentForMs, latestOf } from './latest-order'
 const { eventId, hall } = smallVenue
 const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 
-it('a job that has waited for a time leaves out the tickets that were undone or exchanged meanwhile', async () => {
+it('a delayed job omits tickets that were undone or exchanged while it waited', async () => {
   await using till = await startPrintingTill({ printsReceipt: true })
   const { page, printer } = till
   await printer.become('out-of-paper')
@@ -36,7 +36,7 @@ it('a job that has waited for a time leaves out the tickets that were undone or 
   expect(receipts.map(text => text.includes('Refunded'))).toEqual([false, false, true])
 })
 
-it('an order that cannot be read after a time stays as it was, and is not waited for again', async () => {
+it('an order that becomes unreadable keeps its last known state, and is not waited for again', async () => {
   await using till = await startPrintingTill()
   const { order } = await sellSeats(till.page, 0)
   const failures: unknown[] = []

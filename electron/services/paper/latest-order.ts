@@ -1,11 +1,12 @@
 import type { Order } from '#shared/orders/order'
 
-/** For so long an order counts as current, so that a printer that is ready never waits for the cluster. */
+/** An order is considered fresh for this long, so that a ready printer never waits for the cluster. */
 export const currentForMs = 1_000
 
 /**
- * Follows an order while its job waits, because its tickets may be undone, refunded or exchanged meanwhile. Once it cannot
- * be read, the last known state stays: a customer who has paid gets the tickets without the cluster too.
+ * Tracks an order while its job is waiting, because its tickets may be undone, refunded or exchanged in the meantime. If
+ * it cannot be read, the last known state is used, so a customer who has paid gets their tickets even without the
+ * cluster.
  */
 export function latestOf(order: Order, read: () => Promise<Order>, onFailure: (error: unknown) => void) {
   let known = order

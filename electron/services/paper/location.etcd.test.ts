@@ -7,7 +7,7 @@ import { told } from '../../tools/testing/told'
 import { smallVenue } from '../../tools/testing/venue'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-it('prints the place under date and time, and the venue’s street only for a place in the venue', async () => {
+it('prints the location under the date and time, and the venue’s street only for on-site locations', async () => {
   await using till = await startPrintingTill()
   const { page, printer } = till
   const { house: seen } = await page.settings.read()
@@ -26,7 +26,7 @@ it('prints the place under date and time, and the venue’s street only for a pl
   expect(away).not.toContain('Mill Quay')
 })
 
-it('heads a receipt with the venue, also for an event of another venue', async () => {
+it('heads a receipt with this venue, even for another venue’s event', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
   const { page, printer } = till
   const { orderId } = (await sellSeats(page, 0)).order

@@ -22,7 +22,7 @@ import { smallVenue } from '../../tools/testing/venue'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
 describe('after a sale', () => {
-  it('prints one ticket a seat, each with its own seat and a code that a door without network verifies', async () => {
+  it('prints one ticket per seat, each with its own seat and a code that an offline door can verify', async () => {
     await using till = await startPrintingTill()
     const { order } = await sellSeats(till.page, 3, 12)
     await till.printer.printed(2)
@@ -68,7 +68,7 @@ describe('after a sale', () => {
     expect(till.printer.kicks).toBe(0)
   })
 
-  it('prints what was sold at once, collected, or settled by a device, and not what is only reserved', async () => {
+  it('prints orders that are sold directly, collected or settled by a device, but not reservations', async () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const orderId = newId()
@@ -106,7 +106,7 @@ describe('after a sale', () => {
 })
 
 describe('a printer', () => {
-  it('that is off fails the job, and prints it when somebody says so', async () => {
+  it('that is off fails the job, and prints it on request', async () => {
     await using till = await startPrintingTill()
     await till.printer.become('off')
     await sellSeats(till.page, 5)
@@ -118,7 +118,7 @@ describe('a printer', () => {
     expect(till.printer.sheets).toHaveLength(1)
   })
 
-  it('that is out of paper is waited for, and goes on by itself with a new roll', async () => {
+  it('that is out of paper holds the job, and resumes automatically with a new roll', async () => {
     await using till = await startPrintingTill()
     await till.printer.become('out-of-paper')
     await sellSeats(till.page, 5, 6)
@@ -130,7 +130,7 @@ describe('a printer', () => {
     expect(till.printer.sheets).toHaveLength(2)
   })
 
-  it('that is slow is called so, and what it has taken is not sent again when it is given up', async () => {
+  it('that is slow is reported as slow, and the pieces it accepted are not resent when the job is abandoned', async () => {
     await using till = await startPrintingTill()
     await till.printer.become('stuck')
     await sellSeats(till.page, 5)
@@ -141,7 +141,7 @@ describe('a printer', () => {
     expect(till.printer.sheets).toHaveLength(1)
   })
 
-  it('that never answers is printed on all the same', async () => {
+  it('that never responds still receives its jobs', async () => {
     await using till = await startPrintingTill()
     await till.printer.become('mute')
     await sellSeats(till.page, 5, 6)
@@ -149,7 +149,7 @@ describe('a printer', () => {
     await till.printer.printed(2)
   })
 
-  it('at a device file that is not there is off', async () => {
+  it('whose device file is missing is reported as off', async () => {
     await using till = await startPrintingTill()
     const address = { kind: 'device' as const, path: '/dev/usb/lp99' }
     await till.page.paper.setPrinter({ operationId: newId(), printer: { ...settingsFor(1), address } })
@@ -157,7 +157,7 @@ describe('a printer', () => {
     expect((await until(till.page, jobIs('failed'))).printer.state).toBe('off')
   })
 
-  it('prints a test page, and opens the drawer with its reason in the audit trail first', async () => {
+  it('prints a test page, and records the reason in the audit trail before opening the drawer', async () => {
     await using till = await startPrintingTill()
     await till.page.paper.testPage({})
     await till.printer.printed(1)
@@ -172,14 +172,14 @@ describe('a printer', () => {
 })
 
 describe('after a crash', () => {
-  it('what was sent and not confirmed is asked about, and printed by nobody but a person', async () => {
+  it('pieces that were sent but not confirmed trigger a prompt, and are only printed on request', async () => {
     const cluster = await workerCluster()
     await using till = await startPrintingTill()
     await till.printer.become('stuck')
     const { order } = await sellSeats(till.page, 4, 5, 6)
     await until(till.page, desk => desk.jobs[0]?.sent === 2)
     await till.printer.printed(2)
-    // The journal as the crash leaves it, with a line torn in the writing.
+    // The journal as a crash leaves it, with a partly written line.
     const journal = join(till.dataDir, 'paper.ndjson')
     const asLeft = await readFile(journal, 'utf8')
     await till.app.app.close()
@@ -201,14 +201,14 @@ describe('after a crash', () => {
     await until(page, now => now.jobs.every(({ state }) => state === 'printed'))
   })
 
-  it('a sale that is found made is asked about, and not printed by itself', async () => {
+  it('a sale found to have completed triggers a prompt, and is not printed automatically', async () => {
     const cluster = await workerCluster()
     await using till = await startPrintingTill({ printsTickets: false, opensDrawer: false })
     const { order } = await sellSeats(till.page, 7)
     const printer = settingsFor(till.printer.port)
     await till.page.paper.setPrinter({ operationId: newId(), printer })
     await till.app.app.close()
-    // As if the terminal had stopped before it wrote down that the sale was made.
+    // Simulate the terminal stopping before it recorded that the sale had completed.
     const begun = { t: 'begin', orderId: order.orderId, at: order.startedAt }
     await appendFile(join(till.dataDir, 'journal.ndjson'), `${JSON.stringify(begun)}\n`)
     await using again = await startApp(cluster, { namespace: till.namespace, dataDir: till.dataDir })
@@ -221,7 +221,7 @@ describe('after a crash', () => {
     await till.printer.printed(1)
   })
 
-  it('signs with the same key, which nobody else can read', async () => {
+  it('signs with the same key, which no other user can read', async () => {
     const cluster = await workerCluster()
     await using till = await startPrintingTill()
     const keyFile = join(till.dataDir, 'ticket-key.json')
@@ -241,8 +241,8 @@ describe('after a crash', () => {
   })
 })
 
-describe('a second paper', () => {
-  it('is a reprint, which raises the issue, says so, and is logged, once', async () => {
+describe('printing a ticket again', () => {
+  it('is a reprint, which raises the issue number, is marked as such, and is logged once', async () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const { order } = await sellSeats(page, 3, 4)
@@ -265,7 +265,7 @@ describe('a second paper', () => {
     expect(JSON.stringify(rows).match(/"reprint\b/g)).toHaveLength(1)
   })
 
-  it('is refused for tickets that are not the order’s, or not sold', async () => {
+  it('is refused for tickets that are not sold or not on the order', async () => {
     await using till = await startPrintingTill()
     const { page } = till
     const { order } = await sellSeats(page, 3)
@@ -286,7 +286,7 @@ describe('a second paper', () => {
 })
 
 describe('a document', () => {
-  it('has a group’s tickets, and selling goes on while it is made', async () => {
+  it('contains a group’s tickets, and sales continue while it is generated', async () => {
     const count = soaking ? 500 : 100
     await using till = await startPrintingTill({ printsTickets: false, opensDrawer: false })
     const { page } = till

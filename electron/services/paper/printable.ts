@@ -11,15 +11,15 @@ export type Printable =
   | { is: 'gift'; paper: GiftCardDocument }
   | { is: 'bill'; paper: BillDocument }
   | { is: 'drawer'; paper: HeadedDocument }
-  /** A receipt that another device has laid out with spaces. */
+  /** A receipt that another device has already formatted with spaces. */
   | { is: 'lines'; paper: readonly string[] }
   | { is: 'test'; paper: DocumentVenue }
 
-/** A piece of paper that waits for its turn. */
+/** A queued piece of paper. */
 export interface PrintItem {
-  /** Which of the till's printers takes it. */
+  /** Which of the till's printers to use. */
   on: 'tickets' | 'receipts'
-  /** Nothing if the piece should no longer be printed. */
+  /** Undefined if the piece should no longer be printed. */
   read(): Promise<Printable | undefined>
 }
 
@@ -30,10 +30,10 @@ export const pieceOf = (printable: Printable): PrintItem => ({
 
 export type PrintHooks = Omit<PrintJob, 'pieces' | 'needsModel'>
 
-/** A printer with the paper in it, however it is reached. */
+/** A printer and its paper, regardless of how it is connected. */
 export interface Outlet {
-  /** @throws PrinterFailure; the reason of the signal */
+  /** @throws PrinterFailure; the signal's abort reason */
   print(pieces: readonly PrintItem[], hooks: PrintHooks): Promise<void>
-  /** Asks, between two jobs, what keeps it from printing. @throws PrinterFailure */
+  /** Checks between jobs whether anything prevents printing. @throws PrinterFailure */
   look(): Promise<Delay | undefined>
 }

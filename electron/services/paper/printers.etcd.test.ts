@@ -14,7 +14,7 @@ import {
 import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-it('without paper the drawer opens at once for each sale and each request, and not again with the new roll', async () => {
+it('without paper, the drawer opens immediately for each sale and request, and not again when a new roll is loaded', async () => {
   await using till = await startPrintingTill({}, { hasAutomaticStatus: true })
   const { page, printer } = till
   await printer.become('out-of-paper')
@@ -31,7 +31,7 @@ it('without paper the drawer opens at once for each sale and each request, and n
   expect([printer.sheets.slice(1).map(seatOn), printer.kicks]).toEqual([['A 2', 'A 3'], 3])
 })
 
-it('a printer that is switched off in a ticket says so, and a retry prints the rest and leaves the drawer shut', async () => {
+it('a printer switched off mid-ticket is reported, and a retry prints the rest and leaves the drawer shut', async () => {
   await using till = await startPrintingTill()
   const { page, printer } = till
   printer.becomeAfter(1, 'off')
@@ -47,7 +47,7 @@ it('a printer that is switched off in a ticket says so, and a retry prints the r
   expect([printer.sheets.map(seatOn), printer.kicks]).toEqual([['A 2', 'A 3', 'A 4'], 1])
 })
 
-it('a sale without paper that is repeated after a restart leaves the drawer shut', async () => {
+it('a sale with nothing to print leaves the drawer shut when it is repeated after a restart', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
   const sale = newSale()
   const paid = { ...sale, payments: cash(seatMinor) }
@@ -64,7 +64,7 @@ it('a sale without paper that is repeated after a restart leaves the drawer shut
   expect(till.printer.kicks).toBe(1)
 })
 
-it('a TM-T88 gets 42 columns by its name, unless the settings choose', async () => {
+it('a TM-T88 gets 42 columns based on its model name, unless the settings override this', async () => {
   await using till = await startPrintingTill({ printsReceipt: true }, { dots: 512, model: 'TM-T88V' })
   const { page, printer } = till
   await sellSeats(page, 1)

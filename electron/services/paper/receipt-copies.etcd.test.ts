@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { seatMinor, sellSeats, startPrintingTill, until } from '../../tools/testing/printing-till'
 
-it('gives out each receipt once as the original, on the roll or as a document, and then as a copy', async () => {
+it('issues each receipt once as the original, on the roll or as a document, and then as a copy', async () => {
   await using till = await startPrintingTill({ printsTickets: false })
   const { page, printer } = till
   const markOfNext = (orderId: string) => markAfter(() => page.paper.printReceipt({ orderId }))
@@ -17,7 +17,7 @@ it('gives out each receipt once as the original, on the roll or as a document, a
   expect([await markOfNext(orderId), await markOfNext(orderId)]).toEqual([undefined, 'COPY'])
 
   const places = lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
-  // A refund prints its receipt by itself.
+  // A refund prints its receipt automatically.
   const refund = () =>
     page.orders.refund({
       orderId,
@@ -34,7 +34,7 @@ it('gives out each receipt once as the original, on the roll or as a document, a
 })
 
 it.skipIf(spawnSync('pdftotext', ['-v']).error)(
-  'says on the order’s receipt that a refund has changed it (needs pdftotext)',
+  'shows on the order’s receipt that a refund has changed it (needs pdftotext)',
   async () => {
     await using till = await startPrintingTill({ printsTickets: false })
     const { page } = till
@@ -57,11 +57,11 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)(
 )
 
 it.skipIf(spawnSync('pdftotext', ['-v']).error)(
-  'keeps the original of a refund’s receipt when the order’s is opened (needs pdftotext)',
+  'keeps the original refund receipt available when the order’s receipt is opened (needs pdftotext)',
   async () => {
     await using till = await startPrintingTill({ printsTickets: false })
     const { page } = till
-    // A printer would print the refund's receipt by itself.
+    // With a printer, the refund receipt would be printed automatically.
     await page.paper.setPrinter({ operationId: newId(), printer: null })
     const { orderId, lines } = (await sellSeats(page, 0, 1)).order
     const places = lines.slice(1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
@@ -94,7 +94,7 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)(
   },
 )
 
-it('keeps the date of a refunded ticket after a postponement, and calls the copy for a valid one updated', async () => {
+it('keeps the date of a refunded ticket after a postponement, and marks the copy for a valid ticket as updated', async () => {
   await using till = await startPrintingTill({ printsReceipt: true, printsTickets: false })
   const { page, printer } = till
   const { order: kept } = await sellSeats(page, 1)

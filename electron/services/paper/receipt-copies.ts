@@ -3,10 +3,10 @@ import { hostOf } from '../../terminal/hosted'
 import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, piecesOf } from './journal'
 
-/** Asks for a refund's own receipt: that with this number, or the last. */
+/** Selects a refund receipt by number, defaulting to the last one. */
 export type OfRefund = { number?: string | undefined }
 
-/** The receipt with this number, or else an order's newest: that of its last payment or refund. */
+/** The receipt with this number, defaulting to that of the order's last payment or refund. */
 export function lastReceipt(
   { payments, refunds }: Order,
   number?: string,
@@ -20,9 +20,9 @@ export function lastReceipt(
 }
 
 /**
- * Only the till that numbered a receipt gives out its original, and only once. It also does so for its unattended
- * terminal, which makes no paper. A paper without a number is no copy.
- * @param refund the paper is a refund's own, which the customer signs: no other paper uses up its original
+ * Only the till that numbered a receipt issues its original, and only once. It also does so for its unattended terminal,
+ * which prints nothing itself. A document without a number is never marked as a copy.
+ * @param refund set for a refund receipt, which the customer signs. No other document uses up its original.
  */
 export function isReceiptCopy(
   {

@@ -39,7 +39,7 @@ import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
 import type { SystemPrinters } from './system/host'
 
-/** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
+/** All of a terminal's printing. It never decides what was sold, and only prints what orders contain. */
 export interface PrintService
   extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets' | 'envelopesPdf'>,
     DrawerDocuments,
@@ -47,30 +47,30 @@ export interface PrintService
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PrintStatus, PrintStatus>
   /**
-   * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody
-   * waits for it, and the same step is never printed again.
+   * Prints the tickets and receipt for a sale or a step according to the settings, and opens the drawer for cash. Runs in
+   * the background, and never prints the same step twice.
    */
   after(done: DoneStep): void
-  /** Asks the cashier whether to print an interrupted sale that a restart found completed. */
+  /** Asks the cashier whether to print an interrupted sale that was found to be complete after a restart. */
   recovered(order: Order): Promise<void>
-  /** Prints tickets whose issue was raised; nothing without a printer. */
+  /** Prints tickets whose issue number was raised. Does nothing without a printer. */
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
-  /** Prints the tickets of a guest, who waits at the printer. @returns whether all of them came out */
+  /** Prints tickets for a customer who is waiting at the printer. @returns whether all of them were printed */
   handOver(order: Order): Promise<boolean>
-  /** Prints a guest's reservation with the code that collects it, if the printer is ready. @returns whether it came out */
+  /** Prints a customer's reservation with its collection code, if the printer is ready. @returns whether it was printed */
   printReservation(order: Order, code: string): Promise<boolean>
-  /** Prints a receipt that another device has laid out. @returns whether it came out */
+  /** Prints a receipt formatted by another device. @returns whether it was printed */
   printLines(lines: readonly string[]): Promise<boolean>
   printsTickets(): boolean
-  /** Prints all tickets of an order, once for each `jobId`. A job that has stopped goes on. */
+  /** Prints all of an order's tickets, once per `jobId`. An interrupted job is resumed. */
   printEnvelope(order: Order, job: { jobId: string; hasHeader: boolean }): Promise<EnvelopeJob>
-  /** @returns whether all of it came out */
+  /** @returns whether everything was printed */
   printBundle(bundle: Bundle): Promise<boolean>
   /** Queries the printer's status. */
   look(): Promise<PrinterView>
-  /** Prints something on each printer. @throws Refusal `NO_PRINTER` */
+  /** Prints a test page on each printer. @throws Refusal `NO_PRINTER` */
   testPage(): void
-  /** Lists this terminal's public key for the door. Call it before printing. @throws ClusterFailure */
+  /** Publishes this terminal's public key for the door. Call it before printing. @throws ClusterFailure */
   listTicketKey(): Promise<void>
   close(): Promise<void>
 }
@@ -85,10 +85,10 @@ export interface PrintServiceOptions extends TerminalParts {
   printers?: SystemPrinters | undefined
 }
 
-/** How many requests to open the drawer are remembered, so that a repeated one gets the first one's answer. */
+/** How many requests to open the drawer are remembered, so that a repeated request gets the original result. */
 const rememberedDrawers = 100
 
-/** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
+/** Opens the print journal and the printer settings. The cashier is prompted about unfinished jobs from an earlier run. */
 export async function createPaper(options: PrintServiceOptions): Promise<PrintService> {
   const { connection, replica, dataDir, clock, auditLog, printers, log } = options
   const ticketKey = await openTerminalKey(options)
@@ -156,7 +156,7 @@ export async function createPaper(options: PrintServiceOptions): Promise<PrintSe
   const notPrinted = ({ orderId }: { orderId: string }, error: unknown) =>
     log.error({ 'event.action': 'print-failed', 'order.id': orderId, err: error }, 'could not print an order')
 
-  /** Prints what the settings say of these papers and opens the drawer for cash: once for each `jobId`. */
+  /** Prints these documents according to the settings and opens the drawer for cash, once per `jobId`. */
   const byItself = (
     order: Order,
     papers: {
@@ -174,13 +174,14 @@ export async function createPaper(options: PrintServiceOptions): Promise<PrintSe
     if (!printing || journal.jobs.has(jobId)) return
     const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
     const gifts = printing.printsTickets ? papers.gifts : []
-    // A deposit brings no tickets, so its receipt is all that the customer has. A refund's receipt is signed.
+    // A deposit produces no tickets, so its receipt is the customer's only proof. A refund receipt must be signed.
     const receipt =
       ((papers.isDeposit || isRefund) && hasReceiptPrinter(printing)) ||
       (printing.printsReceipt && papers.receipt)
     const job = jobOf(options, order, lines, { jobId, gifts, receipt, ...(isRefund && { isRefund }) })
     const kick = printing.opensDrawer && movesCash
-    // A job without paper is recorded too, so that its drawer stays shut when the sale is repeated after a restart.
+    // A job with nothing to print is also recorded, so that the drawer stays shut if the sale is repeated after a
+    // restart.
     if (kick || piecesOf(job) > 0)
       spool.add(job, { kick, order }).catch((error: unknown) => notPrinted(order, error))
   }

@@ -7,7 +7,7 @@ import { startPrintingTill } from '../../tools/testing/printing-till'
 import { printAt } from '../../tools/testing/raw-printing'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-/** The addresses that release 0.11.0 can read. With any other, it cannot read the till's record at all. */
+/** The addresses that release 0.11.0 can read. Any other kind makes the till's whole record unreadable to it. */
 const addressOfRelease11 = z.discriminatedUnion('kind', [
   z.looseObject({ kind: z.literal('network'), host: z.string(), port: z.number() }),
   z.looseObject({
@@ -16,7 +16,7 @@ const addressOfRelease11 = z.discriminatedUnion('kind', [
   }),
 ])
 
-it('stores a newer kind of printer so that 0.11.0 reads the record, and finds a printer that is off', async () => {
+it('stores a newer kind of printer so that 0.11.0 can read the record and sees a printer that is off', async () => {
   await using till = await startPrintingTill()
   vi.stubEnv('CUPS_SERVER', join(till.dataDir, 'no-server'))
   onTestFinished(() => void vi.unstubAllEnvs())

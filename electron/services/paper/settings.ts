@@ -6,18 +6,18 @@ import { keyspace, type StoredTerminal } from '../../data/keyspace'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
 
-/** A till's printers, and what it does with them by itself. */
+/** A till's printers, and its automatic printing options. */
 export interface PrintSettings extends TillPrinters {
   printsTickets: boolean
   printsReceipt: boolean
   opensDrawer: boolean
 }
 
-/** A terminal's printers, as its permanent record has them. */
+/** A terminal's printer settings, from its permanent record. */
 export interface PrintSettingsStore {
   /** The key of that record. */
   readonly key: string
-  /** Absent: nothing is printed here. */
+  /** Undefined if this terminal does not print. */
   readonly current: PrintSettings | undefined
   /** Replaces all printers. @throws Refusal `EDITED_MEANWHILE` */
   set(by: SessionUser, step: Input<'paper', 'setPrinter'>): Promise<void>

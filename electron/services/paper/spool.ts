@@ -12,32 +12,32 @@ import type { PrintItem, Printable } from './printable'
 import { PrinterFailure } from './printer'
 import type { SystemPrinters } from './system/host'
 
-/** What waits to be printed at this terminal, and what became of it. */
+/** This terminal's print queue, and the outcome of its jobs. */
 export interface Spool {
   printer(): PrinterView
-  /** The jobs that are not done, and the last ones that are; the newest first. */
+  /** The unfinished jobs and the most recent finished ones, newest first. */
   jobs(): PrintJobStatus[]
   /**
-   * Prints a new job, which may have no paper at all. With `kick` the drawer opens first, and never again for this job.
-   * Pass the current `order` if it is known. Resolves when the job is on disk.
+   * Prints a new job, which may have no pieces. With `kick`, the drawer opens first, and only once for this job. Pass the
+   * current `order` if it is known. Resolves when the job is on disk.
    */
   add(job: StoredJob, how: { kick: boolean; order?: Order }): Promise<void>
   /** Adds a job that is printed only when the cashier confirms it. */
   ask(job: StoredJob): Promise<void>
-  /** Records that the job's one piece has left the till as a document. A job that waits for the printer stays. */
+  /** Records that the job's only piece was issued as a document. A job waiting for the printer stays queued. */
   handedOut(job: StoredJob): Promise<void>
-  /** When the drawer last stayed shut although it should have opened; undefined once a pulse gets through. */
+  /** When the drawer last failed to open; undefined once a pulse gets through. */
   shutAt(): string | undefined
-  /** Opens the drawer now or never, whatever waits to be printed. */
+  /** Opens the drawer immediately or not at all, regardless of queued jobs. */
   openDrawer(): Promise<DrawerOutcome>
   /** Queries the printer's status, unless a job is running and already reports it. */
   look(): Promise<void>
-  /** The till has other printers now. Nothing goes on waiting for one that it no longer has. */
+  /** Call when the till's printers change, so that no job keeps waiting for a removed printer. */
   printersChanged(): void
   /**
-   * Prints a piece that belongs to no order, in its turn. The journal does not record it, so it is never offered again.
-   * @param dropAt gives it up if it has not come out by then
-   * @returns whether it came out
+   * Queues a piece that does not belong to an order. It is not journalled, so it is never offered for a retry.
+   * @param dropAt abandons the piece if it has not been printed when this aborts
+   * @returns whether it was printed
    */
   slip(pieces: PrintItem | PrintItem[], dropAt?: AbortSignal): Promise<boolean>
   /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
@@ -47,7 +47,7 @@ export interface Spool {
   close(): Promise<void>
 }
 
-/** How many jobs that are done are still shown. */
+/** How many finished jobs are still shown. */
 const doneShown = 8
 
 interface SpoolWork {
@@ -62,7 +62,7 @@ export function createSpool(options: {
   printers?: SystemPrinters | undefined
   read(job: StoredJob, piece: number, order?: Order): Promise<Printable | undefined>
   readOrder(orderId: string): Promise<Order>
-  /** The cash drawer stays shut, and is said to have opened. */
+  /** Reports that the cash drawer opened, without actually opening it. */
   pretendsDrawer?: boolean
   clock: Clock
   log: Log
@@ -72,10 +72,10 @@ export function createSpool(options: {
   const works = new Map<string, SpoolWork>()
   const closing = new AbortController()
   const printer = attachPrinters(options)
-  /** Jobs run one at a time. Given two at once, the printer would take only one, or mix them. */
+  /** Jobs run one at a time. With two concurrent jobs, the printer would accept only one or interleave them. */
   let last: Promise<unknown> = Promise.resolve()
   let queued = 0
-  /** Why a slip waits. A slip is not shown, so the jobs behind it show its reason. */
+  /** Why a slip is waiting. Slips are not listed, so the jobs queued behind it show the reason. */
   let slipDelay: PrintJobStatus['problem']
   let shutAt: string | undefined
 
@@ -103,7 +103,7 @@ export function createSpool(options: {
     const left = piecesOf(job) - from
     const pieces = Array.from(
       { length: left },
-      // A receipt shows the order as its step left it. A ticket must still be valid when it is printed.
+      // A receipt shows the order as it was after its step. A ticket must still be valid when it is printed.
       (_, n): PrintItem =>
         job.receipt && n === left - 1
           ? { on: 'receipts', read: () => read(job, from + n, order) }
@@ -112,7 +112,7 @@ export function createSpool(options: {
     try {
       await printer.print(pieces, {
         signal: AbortSignal.any([closing.signal, work.cancel.signal]),
-        // A retry must not make the journal forget pieces that an earlier try has sent.
+        // A retry must not make the journal forget pieces sent by an earlier attempt.
         sending: n => journal.sent(job.jobId, Math.max(record.sent, from + n + 1)),
         printed(count) {
           if (from + count <= record.printed) return
@@ -226,7 +226,7 @@ export function createSpool(options: {
     },
     printersChanged() {
       printer.changed()
-      // Asking the system costs no paper, and shows a wrong choice at once.
+      // Querying the system uses no paper, and reveals a wrong choice of printer immediately.
       if (printer.hasQueue()) void inTurn(printer.look)
     },
     slip: (pieces, dropAt) =>

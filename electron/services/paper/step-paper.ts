@@ -4,27 +4,27 @@ import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { creditsOf } from './documents/gift'
 
-/** What a step that was carried out on an order means for paper and drawer. */
+/** What to print, and whether to open the drawer, after a step on an order. */
 export interface StepPrintout {
-  /** The step made the order `sold`, so it prints the papers of a sale. */
+  /** The step made the order `sold`, so it prints the documents for a sale. */
   isSale: boolean
-  /** The tickets that are new with this step. */
+  /** The tickets that this step added. */
   lines: TicketLine[]
-  /** The gift cards that it made, if any. */
+  /** The gift cards that the step issued, if any. */
   gifts?: number[]
-  /** Money went in or out: it has a receipt. */
+  /** Money went in or out, so the step has a receipt. */
   hasReceipt: boolean
-  /** It took a deposit. */
+  /** The step took a deposit. */
   isDeposit: boolean
-  /** It only gave money back, so it has a refund's receipt. */
+  /** The step only refunded money, so it has a refund receipt. */
   isRefund: boolean
   /** Cash went in or out, so the drawer must open. */
   movesCash: boolean
 }
 
 /**
- * Reads off `order`, as it stands after the step `operationId`, what that step puts on paper: the tickets that an
- * exchange took, the place that a swap brought, and the receipt of money that was paid or given back.
+ * Works out what the step `operationId` prints, given `order` as it is after that step: the new tickets from an exchange,
+ * the new place from a swap, and the receipt for any payment or refund.
  */
 export function stepPaper(order: Order, operationId: string): StepPrintout {
   const mark = order.steps?.find(step => step.operationId === operationId)
@@ -52,7 +52,7 @@ export function stepPaper(order: Order, operationId: string): StepPrintout {
   }
 }
 
-/** The tickets that an order keeps on these places. */
+/** The order's current tickets for these places. */
 export function linesAt(order: Order, places: readonly Place[]): TicketLine[] {
   return keptLines(order).filter(line => places.some(place => isSamePlace(line, place)))
 }

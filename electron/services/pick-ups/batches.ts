@@ -13,7 +13,7 @@ interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'documen
   isPrinting(eventId: string): boolean
 }
 
-/** Prints envelopes one at a time, so that a sale's tickets come between two, and a jam leaves only one in doubt. */
+/** Prints envelopes one at a time, so that a sale's tickets can be printed in between and a jam affects only one envelope. */
 export function createBatches(parts: CollectionDependencies, onChange: () => void): Batches {
   const { connection, replica, terminalId, orders, paper, signal, log } = parts
   const running = new Map<string, { isStopped: boolean }>()
@@ -26,7 +26,7 @@ export function createBatches(parts: CollectionDependencies, onChange: () => voi
     await closeToOutsiders(parts, by, order)
   }
 
-  /** @returns whether this till is to print the order's envelope */
+  /** @returns whether this till should print the order's envelope */
   async function take(by: Actor, order: Order): Promise<boolean> {
     let isTaken = false
     await editEnvelope(parts, by, order, async now => {

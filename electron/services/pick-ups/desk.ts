@@ -10,7 +10,7 @@ import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
 import { type CollectionDependencies, stateOf, ticketsHash } from './status'
 
-/** What a cashier does with one pick-up. */
+/** The cashier's actions on a single collection. */
 export function createDesk(parts: CollectionDependencies): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {
   const { connection, replica, clock, paper } = parts
 
@@ -57,7 +57,7 @@ export function createDesk(parts: CollectionDependencies): Service<'pickUps', 'm
           ...now,
           collected: undefined,
           leftAt: instantOf(clock),
-          // Only paper that is known to exist goes back into an envelope.
+          // Only tickets known to have been printed go back into an envelope.
           printed:
             now.collected?.asPdf || (wasPaidElsewhere(order) && !now.collected)
               ? now.printed

@@ -20,11 +20,11 @@ export const editEnvelope = (
 export const noteOnEnvelope = (parts: CollectionDependencies, by: Actor, order: Order, fields: Partial<CollectionEnvelope>) =>
   editEnvelope(parts, by, order, now => ({ value: { ...now, ...fields }, unrecorded: true }))
 
-/** Once its tickets are on paper, the kiosk does not print an order, and its shop cannot take it back. */
+/** Once an order's tickets are printed, the kiosk will not print them again and its shop cannot refund it. */
 export async function closeToOutsiders(parts: CollectionDependencies, by: Actor, order: Order): Promise<void> {
   if (isPaidUnattended(parts.replica.state, order)) await handOut(parts, by, order)
 }
 
-/** A batch and a hand-out share this id, so that a till prints the same tickets once. */
+/** Batch printing and handing out share this id, so that a till prints the same tickets only once. */
 export const jobIdOf = (parts: CollectionDependencies, order: Order): string =>
   `${order.orderId}.envelope.${ticketsHash(parts, order)}`

@@ -8,7 +8,7 @@ import { readingAgain } from '../../terminal/read-again'
 import { orderIdIn, orderKey, readOrders } from '../orders'
 import { mayBeListed, type CollectionDependencies, statusesOf } from './status'
 
-/** Beside the order, a row follows from these. */
+/** The keys that a row depends on, in addition to the order. */
 const kinds = [
   keyspace.envelope,
   keyspace.pickup,
@@ -33,7 +33,7 @@ export function createLists(parts: CollectionDependencies, isPrinting: (eventId:
   return {
     refresh,
     list({ eventId }: { eventId: string }, signal: AbortSignal | undefined) {
-      // Only the first read takes all orders of the event. Later ones take those with a name, and those that changed.
+      // Only the first read fetches all the event's orders. Later reads fetch only named orders and changed ones.
       let named = new Set<string>()
       let changed: string[] | undefined
       async function read(): Promise<CollectionList> {
@@ -60,7 +60,7 @@ export function createLists(parts: CollectionDependencies, isPrinting: (eventId:
         if (!line) return { hasSpareEnvelope: await liesPrinted(orderId) }
         const parties = await orders.partiesAt(line.eventId, [orderId])
         const row = (await statusesOf(parts, parties.filter(mayBeListed)))[0]?.row
-        // Nobody leaves tickets for a performance that is over.
+        // Tickets cannot be left for collection once the performance is over.
         return { row: row?.state === 'delivered' && lines.every(isOver) ? undefined : row }
       }
       return follow(read, touched => touched.orders.has(orderKey(orderId)) || mayChangeRows(touched), signal)

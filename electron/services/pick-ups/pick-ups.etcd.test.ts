@@ -54,7 +54,7 @@ const paper = () =>
 const step = (order: { orderId: string }) => ({ ...order, operationId: newId() })
 const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
 
-it('lists reservations and uncollected orders by surname, live, and prints no tickets with such a sale', async () => {
+it('lists reservations and uncollected orders live by surname, and prints no tickets for a sale left for collection', async () => {
   const { page, printer } = till
   const live = await list()
   expect((await live.next()).value).toMatchObject({ rows: [] })
@@ -95,7 +95,7 @@ it('lists reservations and uncollected orders by surname, live, and prints no ti
   expect(await states()).toEqual(['printed', 'unprinted'])
 })
 
-it('names a gift card that was bought with the tickets, on the list and on the header slip', async () => {
+it('shows a gift card bought with the tickets on the list and on the header slip', async () => {
   await till.page.selling.commit({
     ...(await basket([0])),
     goods: [{ kind: 'gift', code: 'GIFT-25', priceMinor: 25_00 }],
@@ -109,7 +109,7 @@ it('names a gift card that was bought with the tickets, on the list and on the h
   expect(slip).toMatch(/Also hand\s+over:\s+1\s+.\s+Gift\s+card/)
 })
 
-it('keeps the tickets of a reservation that is paid by telephone', async () => {
+it('holds the tickets of a reservation that is paid by phone', async () => {
   const { page, printer } = till
   const sale = await basket([0])
   await page.selling.reserve({ ...sale, until: new Date(Date.now() + 3_600_000).toISOString() })
@@ -123,7 +123,7 @@ it('keeps the tickets of a reservation that is paid by telephone', async () => {
   expect([paper(), await states()]).toEqual([['A 2'], ['unprinted']])
 })
 
-it('lists a shop’s order, which the shop cannot take back once its envelope is printed', async () => {
+it('lists a shop’s order, which the shop cannot refund once its envelope is printed', async () => {
   const { page } = till
   await page.users.create({
     operationId: newId(),
@@ -147,7 +147,7 @@ it('lists a shop’s order, which the shop cannot take back once its envelope is
   expect((await shop(`POST /orders/${body.orderId}/cancel`)).body.code).toBe('APPROVAL_NEEDED')
 })
 
-it('prints from A to Z with a header slip each, and goes on where the printer stopped', async () => {
+it('prints alphabetically with a header slip each, and resumes where the printer stopped', async () => {
   const { page, printer } = till
   await left('Ada Young', 0)
   await left('Max Moor', 1, 2)
@@ -172,7 +172,7 @@ it('prints from A to Z with a header slip each, and goes on where the printer st
   expect(await told(till.page.pickUps.ofOrder({ orderId }))).toEqual({ hasSpareEnvelope: true })
 })
 
-it('hands an envelope out at one of two tills, and prints anew what has changed since', async () => {
+it('hands out an envelope at only one of two tills, and reprints tickets that have since changed', async () => {
   const { page, printer, namespace } = till
   await using second = await startApp(await workerCluster(), { namespace })
   const other = second.page()
@@ -207,7 +207,7 @@ it('hands an envelope out at one of two tills, and prints anew what has changed 
   expect(await states()).toEqual(['printed', 'collected', 'collected'])
 })
 
-it('counts an envelope as collected at its first scan, but not while a part of the party came by name', async () => {
+it('marks an envelope as collected at its first scan, but not while only part of the party was admitted by name', async () => {
   const { door } = till.page
   const keys = (await workerCluster()).connection(till.namespace)
   const signer = await enrolSigner(keys, 'T09')
@@ -227,14 +227,14 @@ it('counts an envelope as collected at its first scan, but not while a part of t
   })
   await told(Promise.resolve(live), ({ rows }) => rows[0]?.state === 'in')
 
-  // The guests keep their tickets for the new date.
+  // The customers keep their tickets for the new date.
   const { start: seenStart } = (await till.page.cancelling.concerned({ eventId })).event
   const start = new Date(Date.parse(seenStart) + 7 * 86_400_000).toISOString()
   await till.page.cancelling.postpone({ eventId, seenStart, start })
   await expect.poll(states).toEqual(['collected'])
 })
 
-it('sells no seat of an overdue reservation whose people were let in', async () => {
+it('does not sell the seats of an overdue reservation whose party was admitted', async () => {
   const { door, selling } = till.page
   await bringToTonight((await workerCluster()).connection(till.namespace), eventId)
   await expect.poll(() => door.open({ eventId, admitsSales: false })).toEqual({})
@@ -244,7 +244,7 @@ it('sells no seat of an overdue reservation whose people were let in', async () 
     await selling.reserve({ ...sale, until: end, customerName: sale === came ? 'Vance' : 'Abel' })
   await expect.poll(async () => (await door.find({ text: 'Vance' })).parties).toHaveLength(1)
   const { orderId } = came
-  // A door whose cluster answers late asks whether they have paid, and that is another question.
+  // If the cluster responds late, the door shows a different prompt, asking whether they have paid.
   await expect
     .poll(() =>
       door.admit({ orderId, scanId: 'named', way: 'in', eventId, ticketIds: ['hall.0'], despite: 'unpaid' }),
@@ -255,7 +255,7 @@ it('sells no seat of an overdue reservation whose people were let in', async () 
   await expect(basket([0])).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
 })
 
-it('offers to leave a named order’s tickets only until their performance is over', async () => {
+it('offers to leave a named order’s tickets for collection only until their performance is over', async () => {
   const sale = await basket([0])
   const until = new Date(Date.now() + 3_600_000).toISOString()
   await till.page.selling.reserve({ ...sale, until, customerName: 'Ada Byrne' })

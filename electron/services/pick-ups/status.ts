@@ -21,7 +21,7 @@ import { isHere, waitingListAt } from '../selling'
 export type CollectionServices = { orders: Orders; paper: PrintService }
 export type CollectionDependencies = Terminal & CollectionServices
 
-/** Changes whenever an envelope's tickets must be printed anew. */
+/** Changes whenever an envelope's tickets must be reprinted. */
 export function ticketsHash({ replica }: CollectionDependencies, order: Order): string {
   const said = keptLines(withEventsNow(replica.state, order)).map(line => [
     claimKey(line),
@@ -32,7 +32,7 @@ export function ticketsHash({ replica }: CollectionDependencies, order: Order): 
   return createHash('sha256').update(JSON.stringify(said)).digest('hex').slice(0, 16)
 }
 
-/** Each party with its row of the list. */
+/** Each party with its row in the list. */
 export async function statusesOf(
   parts: CollectionDependencies,
   parties: readonly EventParty[],
@@ -50,7 +50,7 @@ export async function statusesOf(
   return standings
 }
 
-/** The state follows from the order as it is now, so no refund, exchange or move has to write the envelope. */
+/** The state is derived from the current order, so refunds, exchanges and moves never need to update the envelope. */
 export async function stateOf(
   parts: CollectionDependencies,
   order: Order,
@@ -81,19 +81,19 @@ async function wasLeft(parts: CollectionDependencies, order: Order, envelope: Co
 const wasScanned = (entries: readonly Entered[]): boolean =>
   entries.some(({ passages }) => passages.some(({ how }) => how === 'scan' || how === 'program'))
 
-/** Whether an order's people need no tickets any more: a door has scanned one of them, or let all in by name. */
+/** Whether a party no longer needs its tickets, because a door has scanned one of them or admitted everyone by name. */
 async function hasCome(parts: CollectionDependencies, order: Order): Promise<boolean> {
   const entries = await readEntries(parts, order)
   return wasScanned(entries) || (entries.length > 0 && entries.length >= keptLines(order).length)
 }
 
-/** A reprint of all tickets is for a guest at the window, except after a move, which reprints for everybody. */
+/** Reprinting all tickets implies a customer at the counter, except after a move, when everyone's are reprinted. */
 const wasReprinted = (order: Order, since = ''): boolean =>
   !order.moves &&
   keptLines(order).every(line => line.issue) &&
   (order.steps ?? []).some(({ action, at }) => isAction(action, 'reprint') && at > since)
 
-/** An email from before the payment had only the reservation. */
+/** An email sent before the payment contained only the reservation. */
 async function wasMailed({ connection }: CollectionDependencies, { orderId, settledAt = '' }: Order): Promise<boolean> {
   return (await allUnder(connection, keyspace.mail.prefix(orderId))).some(kv => {
     const mail = keyspace.mail.decode(kv.value)
@@ -142,6 +142,6 @@ function rowOf(
   }
 }
 
-/** Somebody who is paying at the window, or has bought there without a name, is never on the list. */
+/** Sales still being paid at the counter, and anonymous counter sales, are never listed. */
 export const mayBeListed = ({ order, lines, name }: EventParty): boolean =>
   lines.length > 0 && (name !== undefined || order.status === 'reserved' || order.isForCollection === true)

@@ -19,7 +19,7 @@ interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {
 
 type AllottedSlot = { areaId: string; slot: number }
 
-/** The places of a ticket type that are in the quota, and the ordinary ones that are free, by area and number. */
+/** A ticket type's places in the quota, and its ordinary available places, sorted by area and number. */
 function placesOf(
   state: ReplicaState,
   inventory: EventInventory,
@@ -37,7 +37,7 @@ function placesOf(
   return { quota, free }
 }
 
-/** Lets a manager say how many places a promoter may sell. */
+/** Lets a manager set how many places a promoter may sell. */
 export function createAllotting(options: AllottingOptions): Service<'promoters', 'quotas' | 'setQuota'> {
   const { clock, blocks } = options
   return {
@@ -48,7 +48,7 @@ export function createAllotting(options: AllottingOptions): Service<'promoters',
       )
       const rows: QuotaRow[] = []
       for (const { eventId, name: eventName, start } of coming) {
-        // A large hall takes milliseconds for each event. The counter's calls get their turn in between.
+        // A large hall takes milliseconds per event, so yield between events to let the counter's calls run.
         await setImmediate()
         const inventory = state.inventories.get(eventId)
         if (!inventory) continue

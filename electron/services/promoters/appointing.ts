@@ -5,7 +5,7 @@ import { caughtUp } from '../../terminal/caught-up'
 import type { Uses } from '../../terminal/uses'
 
 interface AppointingOptions extends Uses<'connection' | 'replica'> {
-  /** All refuse anybody who is not a customer, so no manager sets a colleague's password this way. */
+  /** These methods all refuse non-customers, so a manager cannot use them to set a colleague's password. */
   customers: {
     profile(username: string): Promise<{ presenter?: string | undefined }>
     setPresenter(by: Actor, request: { username: string; presenter: string | undefined }): Promise<unknown>
@@ -13,14 +13,14 @@ interface AppointingOptions extends Uses<'connection' | 'replica'> {
   }
 }
 
-/** Gives customers the right to see a presenter's events, and takes it away. */
+/** Grants and revokes a customer's right to see a promoter's events. */
 export function createAppointing(
   options: AppointingOptions,
 ): Service<'promoters', 'list' | 'appoint' | 'dismiss'> {
   const { customers } = options
   return {
     async list() {
-      // The page reads the list right after it has changed it.
+      // The UI reads the list immediately after changing it.
       const { organisers: promoters, passwords, inventories } = await caughtUp(options)
       const presenters = new Set(
         [...inventories.values()].flatMap(({ event }) => event?.value.presenter || []),
@@ -38,7 +38,8 @@ export function createAppointing(
 
     async appoint(by, { username, presenter, password }) {
       const isNew = (await customers.profile(username)).presenter === undefined
-      // Anybody can register with a promoter's address. That password goes first, so it never opens the figures.
+      // Anyone can register with a promoter's address. Replace the old password first, so that it never gives access to
+      // the figures.
       if (isNew || password !== undefined) await customers.setPassword(by, { username, password })
       await customers.setPresenter(by, { username, presenter })
     },

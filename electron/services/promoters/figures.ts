@@ -13,13 +13,13 @@ export interface FiguresOptions extends Uses<'replica'> {
 
 export const allDays = { from: '1970-01-01', until: '9999-12-31' }
 
-/** The rows of a report, by the names of its columns. */
+/** The rows of a report, as records keyed by column name. */
 export const recordsOf = (page: ReportPage | undefined, name: ReportName) =>
   (page?.reports.find(report => report.name === name)?.rows ?? []).map(row =>
     Object.fromEntries(columnsOf(name).map(({ key, at }) => [key, row[at] ?? null])),
   )
 
-/** The events with all their sales, those of the business `day`, and those of the day before it. */
+/** The events with their total sales, and their sales on the business `day` and the day before. */
 export async function withSales(
   { warehouse, replica }: FiguresOptions,
   events: readonly Event[],

@@ -5,7 +5,7 @@ import type { EmailContent, MailRecipient } from '../mail'
 
 interface PromoterEmailData {
   presenter: string
-  /** The business day that stands beside the day before it. */
+  /** The business day that is compared with the previous day. */
   day: string
   events: readonly OwnEvent[]
   isAfterPerformance: boolean
@@ -13,7 +13,7 @@ interface PromoterEmailData {
 
 const dayForm = { weekday: 'short', day: 'numeric', month: 'short' } as const
 
-/** A promoter's page: a small table for each event. */
+/** A promoter's sales report, with a small table for each event. */
 export function letterOf(page: PromoterEmailData, { language, timeZone }: MailRecipient): EmailContent {
   const { presenter, day, events, isAfterPerformance } = page
   const { promoterText: text, booksText, format } = catalogues[language]

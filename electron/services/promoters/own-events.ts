@@ -14,7 +14,7 @@ export interface OwnEventsOptions extends FiguresOptions, QuotaOptions {
   settlements: Service<'reports', 'settlements'>
 }
 
-/** What a promoter sees and does. Every method begins by reading the caller's right. */
+/** The operations available to a promoter. Every method first checks the caller's access. */
 export interface OwnEvents extends Service<'ownEvents', 'sell'> {
   list(by: Actor): Promise<OwnEvent[]>
   read(by: Actor, input: Input<'ownEvents', 'read'>): Promise<EventInDetail>
@@ -58,7 +58,7 @@ export function createOwnEvents(options: OwnEventsOptions): OwnEvents {
   }
 }
 
-/** The sums of the event's settlement and its supplements, unless they include somebody else's event. */
+/** The totals of the event's settlement and its supplements, unless they include another promoter's event. */
 export function settlementsOf(closed: readonly Settlement[], ownIds: readonly string[], eventId: string) {
   const first = closed.find(({ lines }) => lines.some(line => line.eventId === eventId))
   if (!first?.lines.every(line => ownIds.includes(line.eventId))) return []

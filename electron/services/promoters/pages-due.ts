@@ -3,30 +3,30 @@ import { type Event, isListed, salesEndMs } from '#shared/events/event'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** The morning's page goes so long after the business day has begun: at 07:00 in most venues. */
+/** The morning report is sent this long after the business day begins: at 07:00 in most venues. */
 const morningMs = 3 * hourMs
-/** How long a performance lasts that names no end. */
+/** The assumed length of a performance that has no end time. */
 const performanceMs = 3 * hourMs
-/** If no till runs when a performance ends, its page is still sent within this time. */
+/** If no till is running when a performance ends, its report is still sent within this time. */
 const lateAtMostMs = 7 * dayMs
 
-/** A page for a promoter: about one business day, and about one event or all current ones. */
+/** A report for a promoter, covering one business day and either one event or all current ones. */
 export interface DuePage {
   mailId: string
   data: { day: string; eventId?: string }
-  /** How long it is worth sending. */
+  /** How long the report is still worth sending. */
   goodForMs: number
 }
 
 const isOn = ({ status }: Event) => status !== 'cancelled' && status !== 'archived'
 
-/** The events of a morning's page about `day`: those to come, and those that were still listed on that day. */
+/** The events in the morning report for `day`: upcoming ones, and those still listed on that day. */
 export const currentOn = (events: readonly Event[], day: string): Event[] =>
   events.filter(event => isOn(event) && isListed(event, dayNumber(day) * dayMs + dayMs))
 
 /**
- * The pages that a promoter of these events should have by now. Every till works out the same ids.
- * @param dayAt the venue's business day at an instant
+ * The reports that are due by now for the promoter of these events. Every till derives the same ids.
+ * @param dayAt returns the venue's business day at an instant
  */
 export function pagesDue(
   events: readonly Event[],

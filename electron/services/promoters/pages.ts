@@ -14,9 +14,9 @@ import { eventsOf, presenterOf } from './right'
 
 const promoterPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
 
-/** Queues the promoters' emails. Every till does, and the outbox takes each message once. */
+/** Queues the promoters' emails. Every till does this, and the outbox discards duplicates. */
 export interface PromoterPages extends BackgroundJob {
-  /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
+  /** Only the till that sends a report reads its figures, so only that till opens its reporting copy. */
   writer: MailTemplate
 }
 
@@ -25,7 +25,7 @@ export function keepPromoterPages(
 ): PromoterPages {
   const { connection, replica, clock } = options
   const closing = new AbortController()
-  /** The pages that are due, and that this till has seen into the outbox. */
+  /** The due reports that this till has confirmed are in the outbox. */
   let queued = new Set<string>()
 
   async function work(): Promise<void> {

@@ -25,8 +25,8 @@ import { keepPromoterPages } from './pages'
 import { sellFromQuota } from './quota'
 
 /*
- * Olga organises Northlight's event `own`, which has sold two tickets and a comp. Its places 10 to 13 are her quota, and
- * place 14 is kept for the press. The event `other` is Southwind's, and has the same.
+ * Olga promotes Northlight's event `own`, which has sold two tickets and a comp. Places 10 to 13 are her quota, and place
+ * 14 is held for the press. The event `other` belongs to Southwind and is set up the same way.
  */
 
 const password = 'correct horse'
@@ -125,7 +125,7 @@ it('sells nothing but the quota, at its listed price and never as a comp', async
   expect((await promoter.ownEvents.read({ eventId: 'own' })).quota[0]?.places).toHaveLength(2)
 })
 
-it('lets a manager raise and lower a quota, within what is free', async () => {
+it('lets a manager raise and lower a quota, within the available places', async () => {
   const set = (places: number) =>
     admin.promoters.setQuota({ operationId: newId(), eventId: 'own', ticketType: 'front', places })
   const quotas = () => admin.promoters.quotas({ presenter: 'Northlight' })
@@ -152,11 +152,11 @@ it('shows a promoter a settlement only if all its events are theirs', async () =
   expect(settlementsOf(settlements, choice.eventIds, 'own')).toMatchObject([{ number: 1, dueMinor: 40_00 }])
 })
 
-it('refuses a promoter every procedure but those of their session, and every event of somebody else', async () => {
+it('denies a promoter every procedure except those for their session, and every other promoter’s event', async () => {
   const open: string[] = []
   for (const [domain, routes] of Object.entries(contract))
     for (const [name, procedure] of Object.entries(routes)) {
-      // roles.etcd.test.ts lists what needs no sign-in.
+      // roles.etcd.test.ts lists the procedures that need no sign-in.
       if ((procedure['~orpc'].meta as ProcedureMeta).needs === 'anyone' || name === 'signOut') continue
       const client = promoter[domain as keyof TerminalClient] as unknown as Record<string, ProcedureCall>
       if ((await codeOf(client[name]?.({ eventId: 'other' }) ?? Promise.reject())) !== 'FORBIDDEN')
@@ -176,7 +176,7 @@ it('refuses a promoter every procedure but those of their session, and every eve
   expect(await codeOf(admin.ownEvents.list())).toBe('FORBIDDEN')
 })
 
-it('tells a promoter of somebody else’s event only what a poster says, also when it sells', async () => {
+it('shows a promoter only public details of another promoter’s event, even when it has sales', async () => {
   const poster = {
     eventId: 'other',
     name: 'other',
@@ -198,12 +198,12 @@ it('tells a promoter of somebody else’s event only what a poster says, also wh
   await feed.return?.()
 })
 
-it('makes no member of the staff a promoter, and leaves their password alone', async () => {
+it('refuses to make a staff member a promoter, and leaves their password unchanged', async () => {
   const request = { username: 'ines', presenter: 'Northlight', password: 'another one' }
   expect(await codeOf(admin.promoters.appoint(request))).toBe('NOT_FOUND')
 })
 
-it('queues the morning’s page once, whichever tills look, and writes it with the day before', async () => {
+it('queues the morning report once, whichever tills check, and includes the previous day', async () => {
   const replica = createReplica({ connection: keys, log, now: Date.now })
   const warehouse = createWarehouse(() => ({ file: ':memory:', ...keys.access }), log)
   const tills = [1, 2].map(() =>
@@ -235,7 +235,7 @@ it('queues the morning’s page once, whichever tills look, and writes it with t
   }
 })
 
-it('shows no places as left on a cancelled date', async () => {
+it('shows no places left for a cancelled date', async () => {
   await putOnSale('off', 'Northlight')
   await admin.events.cancel({ eventId: 'off' })
   await expect
@@ -243,7 +243,7 @@ it('shows no places as left on a cancelled date', async () => {
     .toMatchObject({ status: 'cancelled', left: 0 })
 })
 
-it('ends a promoter’s session and rights when a manager takes them away', async () => {
+it('ends a promoter’s session and rights when a manager revokes them', async () => {
   await admin.promoters.dismiss({ username: olga.username })
   expect(await codeOf(promoter.ownEvents.list())).toMatch(/FORBIDDEN|NOT_SIGNED_IN/)
   expect((await admin.promoters.list()).organisers).toEqual([])

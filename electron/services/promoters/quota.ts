@@ -28,7 +28,7 @@ const dueInMs = 14 * 86_400_000
 export const isPromoters = (why: BlockWhy | undefined, { event }: EventInventory): boolean =>
   why?.kind === 'quota' && !agencyOf(why, event?.value ?? {})
 
-/** The promoter's quota of an event, with what it can be sold as. */
+/** The promoter's quota for an event, with the tickets it can be sold as. */
 export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
   const inventory = state.inventories.get(eventId)
   if (!inventory) return []
@@ -71,7 +71,7 @@ async function ownOrder(
   return found?.order.buyer === username ? shown(found.order) : []
 }
 
-/** The promoter's own orders on invoices for an event, the newest first. */
+/** The promoter's own invoiced orders for an event, newest first. */
 export async function ordersOf(
   options: QuotaOptions,
   username: string,
@@ -84,8 +84,8 @@ export async function ordersOf(
 }
 
 /**
- * Takes places from the quota into a basket of the unattended terminal, and puts that on an invoice. If no invoice
- * comes of it, the places go back into the quota as soon as the cluster answers.
+ * Moves places from the quota into a basket of the unattended terminal, and invoices it. If no invoice is created, the
+ * places return to the quota as soon as the cluster responds.
  */
 export async function sellFromQuota(
   options: QuotaOptions,
@@ -105,7 +105,7 @@ export async function sellFromQuota(
   if (places.length > 0) throw new Refusal('NOT_BLOCKED', { places })
   const terminal = await options.unattended()
   const { selling } = terminal
-  // A person's name stands only in their own record, so orders and claims name the presenter.
+  // A person's name is stored only in their own record, so orders and claims use the event's `presenter`.
   const by = { username, name: event.presenter ?? '', approvedBy: undefined }
   const step = { operationId: orderId, basketId: orderId, orderId }
   const wanted = slots.map(slot => ({ eventId, areaId, slot, ticketType, priceType }))
@@ -125,7 +125,7 @@ export async function sellFromQuota(
   }
 }
 
-/** Goes on trying without keeping the promoter waiting. */
+/** Keeps retrying in the background, so that the promoter does not have to wait. */
 function later({ signal, log }: QuotaOptions, orderId: string, work: () => Promise<void>): void {
   untilAnswered(work, { signal }).catch((err: unknown) => {
     if (!signal.aborted)

@@ -7,20 +7,20 @@ import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 
-/** The presenter whose events a person may see, as the cluster has it now. */
+/** Reads from the cluster the promoter whose events a person may currently see. */
 export async function presenterOf(connection: Connection, username: string): Promise<string | undefined> {
   const kv = await connection.get(keyspace.user.key(username))
   return kv && presenterIn(keyspace.user.read(kv))
 }
 
-/** A presenter's events without drafts, the earliest first. */
+/** A promoter's events, excluding drafts, earliest first. */
 export const eventsOf = ({ inventories }: ReplicaState, presenter: string): Event[] =>
   [...inventories.values()]
     .flatMap(({ event }) => (event?.value.presenter === presenter ? [event.value] : []))
     .filter(({ status }) => status !== 'draft')
     .sort((one, other) => Date.parse(one.start) - Date.parse(other.start))
 
-/** @throws Refusal `FORBIDDEN` unless the person is a promoter now */
+/** @throws Refusal `FORBIDDEN` unless the person is currently a promoter */
 export async function requireOwnEvents(
   options: Uses<'connection' | 'replica'>,
   username: string,

@@ -16,7 +16,7 @@ const chartOf = (stored?: ReturnType<typeof kind.read>): ChartOfAccounts => ({
   noTaxName: stored?.noTaxName ?? '',
 })
 
-/** The accounts of the venue's booking lines. */
+/** The accounts used in the venue's journal entries. */
 export async function readAccounts(connection: Connection): Promise<ChartOfAccounts> {
   const kv = await connection.get(kind.key())
   return chartOf(kv && kind.read(kv))

@@ -4,7 +4,7 @@ import type { Warehouse } from '../../data/warehouse'
 
 type WarehouseProgress = Pick<Warehouse, 'state' | 'changed'>
 
-/** Opens the reporting copy, and resolves when it has `revision`. @throws Refusal `REPORTS_NOT_READY` if it fails */
+/** Opens the reporting copy, and resolves when it has reached `revision`. @throws Refusal `REPORTS_NOT_READY` if it fails */
 export async function copyReached(warehouse: WarehouseProgress, revision: number, signal?: AbortSignal): Promise<void> {
   for (;;) {
     signal?.throwIfAborted()
@@ -16,7 +16,7 @@ export async function copyReached(warehouse: WarehouseProgress, revision: number
   }
 }
 
-/** Resolves when the copy has all that was sold up to now. In a quiet venue that takes up to ten seconds. */
+/** Resolves when the copy includes all sales up to now. In a quiet venue this takes up to ten seconds. */
 export async function copyIsCurrent(
   { connection, warehouse }: { connection: Pick<Connection, 'range'>; warehouse: WarehouseProgress },
   signal?: AbortSignal,

@@ -4,8 +4,8 @@ import type { Uses } from '../../terminal/uses'
 import { copyIsCurrent } from './copy-reached'
 
 /**
- * The books take an event's name, type and promoter from the event, so it stays even when all its tickets have come
- * back. Only the reports' copy knows of such tickets: they have no claims.
+ * The accounts read an event's name, type and promoter from the event, so it cannot be deleted even if all its tickets
+ * were returned. Returned tickets have no claims, so they only appear in the reporting copy.
  * @throws Refusal `EVENT_STAYS`, `REPORTS_NOT_READY`
  */
 export async function requireNotInBooks(

@@ -25,7 +25,7 @@ type ReportDependencies = {
   events: EventService
 }
 
-/** The reporting copy works in a process of its own, so that the counter does not wait for it. */
+/** The reporting copy runs in a separate process, so that it never blocks the counter. */
 export const reportsCapability = capability({
   start(terminal: Terminal & ReportDependencies) {
     const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: venue, log } = terminal

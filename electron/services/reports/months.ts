@@ -22,12 +22,15 @@ const kind = keyspace.closedMonth
 const allMonths = { key: kind.prefix(), rangeEnd: prefixEnd(kind.prefix()) }
 const frozen = ['bookings', 'journal'] as const
 
-/** Money also moves in currencies in which nothing was sold. */
+/** Money can also move in currencies that have no sales. */
 const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', giftsOwed, 'closed_lines']
   .map(table => `SELECT currency FROM ${table}`)
   .join(' UNION ')
 
-/** Closes months by storing their lines. Selling goes on meanwhile: whatever the lines lack becomes a correction. */
+/**
+ * Closes months by storing their journal entries. Sales continue in the meantime, and anything the entries miss becomes a
+ * correction.
+ */
 export const createMonths = (options: MonthCloseDependencies): Service<'reports', 'closeMonth'> => ({
   async closeMonth(by, { month }) {
     const { connection, replica, clock } = options
@@ -39,7 +42,10 @@ export const createMonths = (options: MonthCloseDependencies): Service<'reports'
   },
 })
 
-/** Closes each open month that has lines, the oldest first, and `last`. @returns false if another till closed one meanwhile */
+/**
+ * Closes each open month that has entries, oldest first, and then `last`. @returns false if another till closed one
+ * concurrently
+ */
 async function closeUntil(options: MonthCloseDependencies, by: Actor, last: string): Promise<boolean> {
   const { books, closedUntil, revision } = await readBooks(options, last)
   const months = new Set([...books.flatMap(({ rows }) => rows.map(([day]) => monthOf(String(day)))), last])

@@ -17,7 +17,7 @@ let elapsedMs: number
 let written: WrittenSummary | undefined
 let summaries: Summaries
 
-/** A venue in Dublin whose day begins at four. On 16 December it sold in two currencies, else in one. */
+/** A venue in Dublin whose business day begins at 04:00. It sold in two currencies on 16 December, and in one on other days. */
 const read: Warehouse['read'] = async questions =>
   questions.map(({ names, filter }) => {
     const currency = filter.currency ?? 'EUR'
@@ -75,8 +75,8 @@ afterEach(async () => {
   await rm(home, { recursive: true, force: true })
 })
 
-describe('the summary of a day', () => {
-  it('is written when the business day is over for every till, and begins with yesterday’s', async () => {
+describe('the daily summary', () => {
+  it('is written when the business day has ended at every till, starting with yesterday', async () => {
     await summaries.look()
     expect(await readdir(folder)).toEqual([fileOf('2026-12-16')])
     expect(summaries.state()).toEqual({ folder, writtenUntil: '2026-12-16' })
@@ -88,7 +88,7 @@ describe('the summary of a day', () => {
     expect(await readdir(folder)).toEqual([fileOf('2026-12-16'), fileOf('2026-12-17')])
   })
 
-  it('has a sheet for each question, and further ones for another currency of that day', async () => {
+  it('has a sheet for each report, and extra sheets for another currency used that day', async () => {
     await summaries.look()
     const parts = unzipSync(await readFile(join(folder, fileOf('2026-12-16'))))
     const names = strFromU8(parts['xl/workbook.xml'] ?? new Uint8Array()).matchAll(
@@ -110,7 +110,7 @@ describe('the summary of a day', () => {
     ])
   })
 
-  it('is caught up with after days without this till, at most the last 31', async () => {
+  it('catches up on days when this till was off, up to the last 31', async () => {
     written = { folder, day: Date.parse('2026-12-13') / 86_400_000 }
     await summaries.look()
     expect(await readdir(folder)).toEqual(['2026-12-14', '2026-12-15', '2026-12-16'].map(fileOf))
@@ -122,7 +122,7 @@ describe('the summary of a day', () => {
     expect(all[3]).toBe(fileOf('2027-01-29'))
   })
 
-  it('never takes the place of a file that is there', async () => {
+  it('never overwrites an existing file', async () => {
     await writeFile(join(folder, fileOf('2026-12-16')), 'somebody’s')
     await summaries.look()
     expect(await readFile(join(folder, fileOf('2026-12-16')), 'utf8')).toBe('somebody’s')
@@ -130,7 +130,7 @@ describe('the summary of a day', () => {
     expect(await readdir(folder)).toHaveLength(1)
   })
 
-  it('waits for a folder that is not there, and is written when it is', async () => {
+  it('waits for a missing folder, and is written when it appears', async () => {
     await rm(folder, { recursive: true })
     await summaries.look()
     expect(summaries.state()).toEqual({ folder, problem: 'missing' })
@@ -142,7 +142,7 @@ describe('the summary of a day', () => {
     expect(summaries.state()).toEqual({ folder, writtenUntil: '2026-12-16' })
   })
 
-  it('goes where somebody says next, and nowhere without a folder', async () => {
+  it('goes to the most recently chosen folder, and is not written without one', async () => {
     const other = join(home, 'other')
     await mkdir(other)
     summaries.writeTo(undefined)
@@ -160,6 +160,6 @@ it.each([
   ['EROFS', 'denied'],
   ['ENOTDIR', 'missing'],
   ['EIO', 'failed'],
-])('takes %s for a folder that is %s', (code, problem) => {
+])('treats %s as a folder that is %s', (code, problem) => {
   expect(problemOf(Object.assign(new Error(), { code }))).toBe(problem)
 })

@@ -10,13 +10,13 @@ import type { PersistedValue } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { copyIsCurrent } from './copy-reached'
 
-/** The last summary that was written: of which day, in days since 1970-01-01, and where. */
+/** The day (in days since 1970-01-01) and folder of the last summary written. */
 export interface WrittenSummary {
   folder: string
   day: number
 }
 
-/** Writes a workbook of each business day that is over into this till's folder, if it has one. */
+/** Writes a workbook for each completed business day to this till's summary folder, if one is set. */
 export interface Summaries extends ObservableState<SummariesState>, BackgroundJob {
   /** Sets the folder for summaries; undefined turns them off. */
   writeTo(folder: string | undefined): void
@@ -42,7 +42,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
   let last: WrittenSummary | undefined
   let notBefore = 0
 
-  /** @returns why it was not written */
+  /** @returns the problem, if the summary was not written */
   async function write(into: string, day: number, signal: AbortSignal): Promise<SummaryProblem | undefined> {
     const { timeZone, languages } = venue()
     const plan = {
@@ -103,12 +103,13 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
   }
 }
 
-/** At most this many missed days are written afterwards. */
+/** At most this many missed days are backfilled. */
 const mostMissed = 31
 
 /**
- * The business days whose summaries are to be written, the oldest first. All days are counted from 1970-01-01.
- * @param writtenUntil undefined where none was written to this folder yet: it begins with yesterday
+ * The business days whose summaries are due, oldest first. All days are counted from 1970-01-01.
+ * @param writtenUntil undefined if nothing has been written to this folder yet, in which case summaries start with
+ * yesterday
  */
 function daysDue(writtenUntil: number | undefined, today: number): number[] {
   const first = Math.max((writtenUntil ?? today - 2) + 1, today - mostMissed)

@@ -13,7 +13,7 @@ export const seasonsCapability = capability({
   }),
   alsoIn: ['training'],
   backgroundJobs: ({ renewalEnds }) => [renewalEnds],
-  // Without a package, nothing else can happen that an older till would misread.
+  // Only `set` needs this guard: until a package exists, nothing else can write data that an older till would misread.
   routes: ({ seasons, settings }): Routes<'seasons'> => ({
     seasons: { ...seasons, set: onceSwitchedOn(settings, seasons.set) },
   }),

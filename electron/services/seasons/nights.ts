@@ -10,21 +10,21 @@ import type { ReplicaState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { seatedParts } from '../selling'
 
-/** A seat of one date. Dates on different plans know it by its `name`. */
+/** A seat on one date. Dates on different plans identify it by its `name`. */
 export interface NightSeat extends Pick<Seat, 'slot' | 'x' | 'y' | 'kind'> {
   name: string
   areaId: string
   areaName: string
   placeLabel: string
   zoneId: string
-  /** The seats of its row, in their order. */
+  /** The seats in its row, in order. */
   row: readonly NightSeat[]
 }
 
-/** One date of a package, as this terminal knows it now. */
+/** One date of a package, as this terminal currently sees it. */
 export interface SeasonNight {
   event: Event
-  /** By rank. */
+  /** Sorted by rank. */
   types: TicketType[]
   parts: ReturnType<typeof seatedParts>
   seats(): NightSeat[]
@@ -76,8 +76,8 @@ export function nightOf(state: ReplicaState, eventId: string): SeasonNight {
 }
 
 /**
- * The dates that a guest has chosen of a package, the earliest first.
- * @throws Refusal `SEASON_REFUSED` unless they are as many as it needs; `NOT_ON_SALE` for one that nobody can have
+ * The dates of a package that a customer has chosen, earliest first.
+ * @throws Refusal `SEASON_REFUSED` if the number of dates is wrong; `NOT_ON_SALE` if a date cannot be sold
  */
 export function nightsOf(
   state: ReplicaState,
@@ -107,7 +107,7 @@ export function nightsOf(
 export const typeNamed = ({ types }: SeasonNight, zone: string): TicketType | undefined =>
   types.find(({ name }) => isSameName(name, zone))
 
-/** The single price that a date's share goes by: that of the same price type, or else the full one. */
+/** The single-ticket price on which a date's share is based: that of the same price type, falling back to the full price. */
 export const singlePrice = ({ prices }: TicketType, priceType: string) =>
   prices.find(price => price.priceType === priceType && isPaidByOne(price)) ??
   prices.find(isPaidByOne) ??

@@ -11,20 +11,20 @@ type Last = { order: Order; usual: TicketLine }
 
 /** What an owner has been offered. */
 export interface RenewalOffer {
-  /** The id of her next renewal. It is the same at every till, so that she gets only one. */
+  /** The order id for the owner's next renewal. It is the same at every till, so that the owner gets only one. */
   orderId: string
-  /** A ticket whose offer was `made` is reserved, paid or given up. One that `missed` the deadline can get another. */
+  /** A ticket whose offer was `made` is reserved, paid or declined. One that `missed` the deadline can be offered again. */
   of(last: Last): NonNullable<Subscriber['offer']>
 }
 
-/** The deadline released it, and not the subscriber. */
+/** Whether the reservation was released by the deadline rather than by the subscriber. */
 const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
   status === 'released' && Date.parse(steps.at(-1)?.at ?? '') >= Date.parse(reservedUntil)
 
 const mayHaveLostSeats = ({ steps = [] }: Order) =>
   steps.some(({ action }) => isAction(action, 'reservation-changed') || isAction(action, 'reservation-split'))
 
-/** The renewals under one name, the earliest first, and the id of the next. A try that was given up uses its id up. */
+/** The renewals under one name, earliest first, and the id for the next. An abandoned attempt uses up its id. */
 async function renewalsOf({ connection }: SeasonDependencies, { packageId }: Package, key: string) {
   const made: Order[] = []
   for (let n = 0; ; n++) {
@@ -35,11 +35,11 @@ async function renewalsOf({ connection }: SeasonDependencies, { packageId }: Pac
   }
 }
 
-/** Since when an order of last season gives a right to a renewal. */
+/** When an order from last season became eligible for renewal. */
 const renewableSince = ({ invoice, payments, startedAt }: Order) =>
   invoice ? startedAt : (payments[0]?.at ?? startedAt)
 
-/** A customer who was merged since has her renewal under her old name, so last season's buyers count too. */
+/** A customer who has since been merged has their renewal under their old name, so last season's buyers are checked too. */
 export async function offerTo(
   parts: SeasonDependencies,
   pack: Package,
@@ -57,7 +57,7 @@ export async function offerTo(
         lines.some(({ season }) => season?.renews === usual.season?.holderId)
       const last = renewals.findLast(hasIt)
       if (last && !wasMissed(last)) return 'made'
-      // A later renewal may have had it, until the subscriber took it out.
+      // A later renewal may have included this ticket until the subscriber removed it.
       const since = last?.startedAt ?? renewableSince(order)
       if (renewals.some(one => one.startedAt > since && mayHaveLostSeats(one))) return 'made'
       return last ? 'missed' : 'not-made'

@@ -67,7 +67,7 @@ function requireSound(state: ReplicaState, packageId: string, terms: PackageTerm
   if (follows) packageOf(state, follows)
 }
 
-/** Each zone that all dates have, with each price type that one of them sells there to one person. */
+/** Each zone common to all dates, with each single-person price type that any of them sells there. */
 function commonPrices(state: ReplicaState, eventIds: readonly string[]) {
   const nights = eventIds.map(eventId => nightOf(state, eventId))
   return (nights[0]?.types ?? []).flatMap(({ name: zone }) => {
@@ -85,7 +85,7 @@ function commonPrices(state: ReplicaState, eventIds: readonly string[]) {
   })
 }
 
-/** The dates that lack the zone which most of them have. */
+/** The dates that lack the zone shared by most of the others. */
 function oddDates(state: ReplicaState, eventIds: readonly string[]): string[] {
   const nights = eventIds.map(eventId => nightOf(state, eventId))
   const lacking = nights.flatMap(({ types }) =>

@@ -12,16 +12,16 @@ import { fewestNights, freeNights } from './seating'
 import { asRenewed, type HeldSeasonTicket, type SeasonTicketOwner, ownersOf, renewableOf, seatsOf } from './subscribers'
 import { oddNightsOf, type SeasonAttendee, type SeasonTicket, ticketsFor } from './tickets'
 
-/** Whom a renewal concerns. Making it writes nothing. */
+/** The people affected by a renewal. Building the plan writes nothing. */
 export interface RenewalPlan {
   pack: Package
-  /** Those who have the new package already, paid or not. */
+  /** The owners who already have the new package, paid or not. */
   served: SeasonTicketOwner[]
   /** Last season's owners, with the season tickets that are still to be renewed. */
   waiting: SeasonTicketOwner[]
-  /** The names of their seats. Nobody gets one of them for an odd night. */
+  /** The names of their seats, which are never used as substitutes for other people. */
   spared: ReadonlySet<string>
-  /** What the manager is told. It grows as the owners are served. */
+  /** The result shown to the manager, filled in as the owners are processed. */
   outcome: Renewed
 }
 
@@ -46,7 +46,7 @@ export async function planOf(parts: SeasonDependencies, packageId: string): Prom
       if (!first || has.some(({ usual }) => !usual.season?.isRenewal)) return []
       const rest: SeasonTicketOwner = { ...owner, held: [first, ...more] }
       if (has.length === 0) return rest
-      // Whoever has paid for some seats may have missed the deadline for the others, or have got them since.
+      // An owner who has paid for some seats may have missed the deadline for the others, or acquired them since.
       const offer = await offerTo(parts, pack, owner)
       return rest.held.some(ticket => offer.of(ticket) !== 'made') ? rest : []
     }),
@@ -62,14 +62,17 @@ export async function planOf(parts: SeasonDependencies, packageId: string): Prom
   }
 }
 
-/** Whoever has bought by herself gets no reservation. If that was fewer than she had, somebody should ask her. */
+/**
+ * An owner who has already bought the package gets no reservation. If they bought fewer seats than before, flag them for
+ * follow-up.
+ */
 function boughtFewer(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]): NotRenewed | [] {
   const [had, has] = [renewableOf(owner), now.find(({ key }) => key === owner.key)?.held]
   if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []
   return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
 }
 
-/** Nobody has paid for these yet, so they give no right to the seats. */
+/** These have not been paid for yet, so they give no right to the seats. */
 function onlyReserved(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]): NotRenewed | [] {
   const isRenewable = new Set(renewableOf(owner))
   const held = owner.held.filter(ticket => !isRenewable.has(ticket))
@@ -78,7 +81,7 @@ function onlyReserved(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[
   return { name: owner.name, orderId: held[0].order.orderId, seats: seatsOf(held), others: 0, why: 'unpaid' }
 }
 
-/** What the renewal would do now. Its names lead to last season's orders. */
+/** Previews the renewal. The names in the result link to last season's orders. */
 export async function foresee(parts: SeasonDependencies, packageId: string): Promise<Renewed> {
   const plan = await planOf(parts, packageId)
   const nights = nightsNow(parts, plan.pack)
@@ -110,7 +113,7 @@ export function noteHeld({ outcome }: RenewalPlan, owner: Renewed['moved'][numbe
   if (tickets.some(ticket => oddNightsOf(ticket).length > 0)) outcome.moved.push(owner)
 }
 
-/** Names the seats that could not be renewed even by themselves, or else all. */
+/** Reports the seats that could not be renewed even individually, or all of them if there are none. */
 export function noteRefused(parts: SeasonDependencies, plan: RenewalPlan, owner: SeasonTicketOwner, why: NotRenewed['why']): void {
   const all = renewableOf(owner)
   const faulty = all.filter(held => tryOut(plan, nightsNow(parts, plan.pack), [held]) === why)
@@ -124,14 +127,14 @@ type RenewalNights = [SeasonNight, ...SeasonNight[]]
 export const nightsNow = (parts: SeasonDependencies, pack: Package): RenewalNights =>
   nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
 
-/** The people of these season tickets, in groups that one step can hold. @throws Refusal `SEASON_REFUSED` */
+/** The holders of these season tickets, in groups small enough to hold in one step. @throws Refusal `SEASON_REFUSED` */
 export function partiesOf(nights: RenewalNights, held: readonly { usual: TicketLine }[]): SeasonAttendee[][] {
   const people = held.map(({ usual }) => personOf(nights, usual))
   const most = Math.floor(packageLimits.places / nights.length)
   return people.flatMap((_, from) => (from % most === 0 ? [people.slice(from, from + most)] : []))
 }
 
-/** The new season tickets for these, or why there are none. */
+/** The new season tickets for `held`, or the reason why there are none. */
 function tryOut({ pack, spared }: RenewalPlan, nights: RenewalNights, held: readonly { usual: TicketLine }[]) {
   try {
     return partiesOf(nights, held).flatMap(people => ticketsFor(pack, nights, people, spared))

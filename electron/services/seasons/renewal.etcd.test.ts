@@ -13,7 +13,7 @@ const [old, next] = [datesOf('old'), datesOf('next')]
 const hourMs = 3_600_000
 const inAnHour = () => new Date(Date.now() + hourMs).toISOString()
 
-it('reserves last season’s seats for their owners, and puts on sale what nobody has paid by the deadline', async () => {
+it('reserves last season’s seats for their owners, and puts seats not paid for by the deadline on sale', async () => {
   using provider = await startProvider()
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
@@ -138,7 +138,7 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
   expect((await read()).figures).toMatchObject({ renewed: 1, new: 0, waiting: 2, lost: 0 })
 }, 60_000)
 
-it('lists who has bought fewer by herself, and names the seat that a subscriber has given up', async () => {
+it('lists owners who have already bought fewer seats, and shows the seat that a subscriber has given up', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
@@ -170,7 +170,7 @@ it('lists who has bought fewer by herself, and names the seat that a subscriber 
   expect(await staff.seasons.renew({ packageId: 'next', until })).toMatchObject({ held: 1 })
 }, 60_000)
 
-it('offers the missed seat again to a subscriber who has paid for her other one or was merged, and leaves a deposit alone', async () => {
+it('offers a missed seat again to a subscriber who paid for their other seat or was merged, and leaves a deposit alone', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
@@ -200,7 +200,7 @@ it('offers the missed seat again to a subscriber who has paid for her other one 
   )
 }, 60_000)
 
-it('renews a season ticket that is on an invoice or was bought since, and names one that is only reserved', async () => {
+it('renews a season ticket that is invoiced or was bought since, and reports one that is only reserved', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)
@@ -225,7 +225,7 @@ it('renews a season ticket that is on an invoice or was bought since, and names 
   expect(await staff.seasons.renew({ packageId: 'next', until: inAnHour() })).toMatchObject({ held: 1 })
 }, 60_000)
 
-it('renews the seat of a double who had no reservation, after a merge into a subscriber who has one', async () => {
+it('renews the seat of a duplicate without a reservation, after it is merged into a subscriber who has one', async () => {
   await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
   const { staff } = foyer
   const last = await openPackage(staff, 'old', old)

@@ -30,14 +30,14 @@ import {
 import type { HeldSeasonTicket, SeasonTicketOwner } from './subscribers'
 import { asHold, type SeasonTicket, ticketsFor } from './tickets'
 
-/* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
+/* A renewal is a reservation in its owner's name, so search, payment, reminders and release work as for any other. */
 
 /**
- * So many owners are served side by side, so that one's hold is on its way while another's order is written.
- * A till writes one order at a time, so more would only wait.
+ * This many owners are processed concurrently, so that one owner's hold is in flight while another's order is written. A
+ * till writes one order at a time, so any more would only wait.
  */
 const atOnce = 3
-/** Two owners may want the same seat for an odd night. */
+/** Two owners may compete for the same substitute seat. */
 const tries = 4
 
 interface Renewal extends RenewalPlan {
@@ -66,7 +66,8 @@ export function createRenewal(parts: SeasonDependencies): Service<'seasons', 're
         reserved.push({ name, order: made.order })
         noteHeld(renewal, { name, orderId: made.order.orderId }, made.tickets)
       })
-      // The letters come last, because writing them would slow the holds. A step that was cut off has left some unwritten.
+      // Queue the emails last, because writing them would slow the holds. Include any that an interrupted run did not
+      // queue.
       const isWritten = await writeTo(parts, by, [...open, ...reserved.map(({ order }) => order)])
       for (const { name, order } of reserved)
         if (!isWritten(order)) outcome.unwritten.push({ name, orderId: order.orderId })
@@ -96,7 +97,10 @@ const openRenewalsOf = (owners: readonly SeasonTicketOwner[]): Order[] =>
     ),
   ].filter(({ status, invoice }) => status === 'reserved' && !invoice)
 
-/** Gives the deadline to the open renewals that end before it, or after the first date's `start`. @returns how many those are */
+/**
+ * Applies the deadline to open renewals that expire before it or after the first date's `start`. @returns how many were
+ * changed
+ */
 async function extendOpen(
   { selling }: SeasonDependencies,
   { by, until }: Renewal,
@@ -104,14 +108,14 @@ async function extendOpen(
   start: string,
 ): Promise<number> {
   let extended = 0
-  // A reservation with a deposit does not run out.
+  // A reservation with a deposit does not expire.
   for (const { orderId, reservedUntil = until } of orders.filter(order => depositedMinor(order) === 0)) {
     const fits =
       Date.parse(until) <= Date.parse(reservedUntil) && Date.parse(reservedUntil) <= Date.parse(start)
     if (fits) continue
     extended += await selling.extendReservation(by, { orderId, operationId: newId(), until }).then(
       () => 1,
-      // It was paid or released just now.
+      // It has just been paid or released.
       (error: unknown) => (isRefusal(error, 'ORDER_IS') ? 0 : Promise.reject(error)),
     )
   }
@@ -128,7 +132,8 @@ const noteDeadline = (
     parts,
     { kind: keyspace.package, key: keyspace.package.key(packageId), by, what: name },
     stored => {
-      // All subscribers have one deadline, and some have been told of it. It must give way if the first date was brought forward.
+      // All subscribers share one deadline, and some have been told of it. It may only be brought forward if the first
+      // date was.
       const toldMs = Date.parse(stored?.renewsUntil ?? until)
       if (Date.parse(until) < toldMs && toldMs <= Date.parse(start))
         throw new Refusal('SEASON_REFUSED', { reason: 'earlier-deadline' })
@@ -178,7 +183,7 @@ async function renewFor(
   }
 }
 
-/** Holds an owner's seats, in as many steps as they need. @throws Refusal `SEASON_REFUSED` if one is not hers to have */
+/** Holds an owner's seats, in as many steps as needed. @throws Refusal `SEASON_REFUSED` if the owner cannot have one of them */
 async function holdFor(
   parts: SeasonDependencies,
   { by, pack, spared }: Renewal,
@@ -195,7 +200,7 @@ async function holdFor(
   return all
 }
 
-/** @returns a function that says whether an order's email is on its way */
+/** @returns a function that checks whether an order's email was queued */
 async function writeTo(parts: SeasonDependencies, by: Approved, orders: readonly Order[]) {
   if (!settingOf(parts.replica.state, 'mail')) return () => false
   const letters = orders.map(order => ({ order, mailId: v5(`${order.orderId} renewal`, v5.URL) }))
@@ -203,7 +208,7 @@ async function writeTo(parts: SeasonDependencies, by: Approved, orders: readonly
   return ({ orderId }: Order) => !unwritten.has(orderId)
 }
 
-/** Puts on sale what nobody has renewed. Other overdue reservations stay until a till needs their places. */
+/** Puts unrenewed seats on sale. Other overdue reservations are kept until a till needs their places. */
 export function endRenewals(parts: SeasonDependencies): BackgroundJob {
   const { replica, selling, terminalId } = parts
   async function work() {

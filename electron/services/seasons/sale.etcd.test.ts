@@ -22,7 +22,7 @@ let foyer: TestFoyer
 beforeEach(async () => {
   foyer = await startFoyer(async keys => {
     await openDates(keys, dates)
-    // Another plan, whose rows are longer: the same seat has another slot.
+    // Another plan with longer rows, so the same seat has a different slot.
     await openHall(keys, { eventId: 'wide', rows: 3, blocks: [8] })
     const kv = await keys.get(keyspace.ticketType.key(third, 'stalls'))
     if (!kv) throw new Error('The third date is not on sale')
@@ -36,7 +36,7 @@ afterEach(() => foyer[Symbol.asyncDispose]())
 const placeOf = ({ eventId, areaId, slot }: TicketLine) => ({ eventId, areaId, slot })
 const claims = async () => (await foyer.keys.range('claim:', 'claim:~')).kvs.length
 
-it('sells one seat on all dates, also before their sale opens, and shares the price by the single prices', async () => {
+it('sells one seat on all dates, even before they go on sale, and splits the price in proportion to the single-ticket prices', async () => {
   const { sell, requestOf } = await openPackage(foyer.staff, 'spring', dates)
   const order = await sell(requestOf(7, ['adult', 'child']))
   expect(order.lines.map(line => [line.eventId, line.slot, line.priceMinor])).toEqual([
@@ -45,7 +45,7 @@ it('sells one seat on all dates, also before their sale opens, and shares the pr
     [second, 7, 20_00],
     [second, 8, 8_00],
     [third, 7, 30_00],
-    // The third date has no price for a child, so its full price counts.
+    // The third date has no child price, so its full price applies.
     [third, 8, 24_00],
   ])
   expect(order.totalMinor).toBe(110_00)
@@ -58,7 +58,7 @@ it('sells one seat on all dates, also before their sale opens, and shares the pr
   expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
 })
 
-it('finds a seat by its name on another plan, and proposes the nearest seats for an odd night', async () => {
+it('finds a seat by name on another plan, and proposes the nearest seats for a date when it is taken', async () => {
   const { staff } = foyer
   const { requestOf, sell } = await openPackage(staff, 'mixed', [first, second, 'wide'])
   await holdSingle(staff, second, 7)
@@ -99,7 +99,7 @@ it('holds all dates or none, when one is sold out or another sale takes the seat
   expect(await claims()).toBe(before + 17)
 })
 
-it('sells any two of three dates, but neither more nor a part of them', async () => {
+it('sells any two of three dates, but no more and no fewer', async () => {
   const { staff } = foyer
   const { requestOf } = await openPackage(staff, 'pick', dates, { choose: 2 })
   expect(await refusalOf(staff.seasons.propose(requestOf()))).toMatchObject({ reason: 'dates' })
@@ -139,7 +139,7 @@ it('keeps a date’s saving through an exchange', async () => {
   const kept = keptLines(changed)
   expect([changed.totalMinor, kept.find(line => line.eventId === 'wide')?.priceMinor]).toEqual([70_00, 20_00])
 
-  // A cheaper ticket gives the difference back, and the way back costs the same.
+  // Exchanging for a cheaper ticket refunds the difference, and exchanging back costs the same amount.
   const [given] = kept.filter(line => line.eventId === third)
   if (!given) throw new Error('The third date is gone')
   const thereAndBack = (priceMinor: number) => {
@@ -181,7 +181,7 @@ it('splits a reservation between season tickets, and never within one', async ()
   )
 })
 
-/** A door knows only the performances of today and tomorrow. */
+/** A door only loads today's and tomorrow's performances. */
 async function startSoon(eventId: string, inMs = 20 * 60_000) {
   const kv = await foyer.keys.get(keyspace.event.key(eventId))
   if (!kv) throw new Error(`There is no ${eventId}`)
@@ -216,7 +216,7 @@ it('names the subscriber on the card, and the donor on the receipt', async () =>
   }
 })
 
-it('has one item on the receipt for a season ticket, also with another seat on one date', async () => {
+it('shows a season ticket as one item on the receipt, even with a different seat on one date', async () => {
   const { sell, requestOf } = await openPackage(foyer.staff, 'spring', dates)
   await holdSingle(foyer.staff, second, 0)
   await expect
@@ -229,7 +229,7 @@ it('has one item on the receipt for a season ticket, also with another seat on o
   expect(page?.text).not.toContain('€20.00')
 })
 
-it('gives another price to a whole season ticket', async () => {
+it('reprices a season ticket as a whole', async () => {
   const { requestOf } = await openPackage(foyer.staff, 'spring', dates)
   const sale = newSale()
   const { lines } = await foyer.staff.seasons.hold({ ...requestOf(0), ...sale, isOnCard: false })
@@ -245,7 +245,7 @@ it('gives another price to a whole season ticket', async () => {
   expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
 })
 
-it('prints one card that opens the door on each date once, until it is printed again', async () => {
+it('prints one card that admits once on each date, until it is reprinted', async () => {
   const { staff } = foyer
   const { sell, requestOf } = await openPackage(staff, 'spring', dates)
   const order = await sell(requestOf(0), { isOnCard: true })
@@ -272,7 +272,7 @@ it('prints one card that opens the door on each date once, until it is printed a
   expect([await scan(third, card), await scan(third, again)]).toEqual(['replaced', 'admitted'])
 })
 
-it('keeps a chosen seat when the dates change, and takes an unpaid donation off', async () => {
+it('keeps a chosen seat when the dates change, and removes an unpaid donation', async () => {
   const { staff } = foyer
   const { requestOf } = await openPackage(staff, 'any', [first, second, 'wide'], { choose: 2 })
   const at = { areaId: 'stalls', slot: 9, name: 'stalls\nrow 2, seat 2' }
@@ -294,7 +294,7 @@ it('keeps a chosen seat when the dates change, and takes an unpaid donation off'
   expect([order.totalMinor, changed.totalMinor, changed.goods]).toEqual([80_00, 30_00, undefined])
 })
 
-it('gives a reserved season ticket another price type of its package, and only as a whole', async () => {
+it('changes a reserved season ticket to another of its package’s price types, only as a whole', async () => {
   const { staff } = foyer
   const { requestOf } = await openPackage(staff, 'spring', dates)
   const { basketId, orderId } = newSale()
@@ -321,13 +321,13 @@ it('gives a reserved season ticket another price type of its package, and only a
   await retype(own)
   const order = await staff.orders.get({ orderId })
   expect(order.totalMinor).toBe(70_00 + 40_00)
-  // The last date has only a price for adults.
+  // The last date only has an adult price.
   expect(order.lines.filter(line => line.slot === 0)).toMatchObject(
     [8_00, 8_00, 24_00].map(priceMinor => ({ priceMinor, season: { priceType: 'child', card: 1 } })),
   )
 })
 
-it('keeps a donation out of the tax on the receipt, and on the paper of a donated refund', async () => {
+it('excludes a donation from the tax on the receipt, and on the receipt for a donated refund', async () => {
   const { staff } = foyer
   const { selling: seen } = await staff.settings.read()
   await staff.settings.setSelling({ seen, wanted: { ...seen, tax: { name: 'VAT', basisPoints: 2_500 } } })
@@ -355,7 +355,7 @@ it('keeps a donation out of the tax on the receipt, and on the paper of a donate
   ])
 })
 
-it('gives a reservation’s second seat on one date a ticket beside the card', async () => {
+it('prints a separate ticket alongside the card for a reservation’s second seat on one date', async () => {
   const { staff } = foyer
   const { requestOf } = await openPackage(staff, 'spring', dates)
   const sale = newSale()
@@ -377,7 +377,7 @@ it('gives a reservation’s second seat on one date a ticket beside the card', a
   expect(onFirst.map(line => line.season?.card)).toEqual([1, undefined])
 })
 
-it('names the date that a package got after a season ticket was sold, until its owner has a ticket for it', async () => {
+it('flags a date added to a package after a season ticket was sold, until its owner has a ticket for it', async () => {
   const { staff } = foyer
   const { sell, requestOf, terms } = await openPackage(staff, 'spring', dates.slice(1))
   const { username: buyer } = await staff.customers.create({ username: 'ada', name: 'Ada Byrne' })

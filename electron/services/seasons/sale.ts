@@ -9,7 +9,7 @@ import { type SeasonDependencies, packageOf } from './parts'
 import { mapOf, ownSeats } from './seating'
 import { asHold, type SeasonAttendee, proposalOf, ticketsFor } from './tickets'
 
-/** Selling a package at the counter. From its basket on, it is a sale like any other. */
+/** Sells a package at the counter. Once it is in a basket, it is a sale like any other. */
 export function createSale({
   replica,
   clock,
@@ -44,7 +44,7 @@ export function createSale({
     propose: async request => proposalOf(ticketsOf(request).tickets),
     async hold(by, { basketId, orderId, isOnCard, seen, ...request }) {
       const { pack, tickets } = ticketsOf(request)
-      // The guest has agreed to these seats, and to no others.
+      // The customer has agreed to exactly these seats.
       if (seen && !isDeepStrictEqual(seen, proposalOf(tickets)))
         throw new Refusal('SEAT_TAKEN', { taken: [] })
       return selling.view(

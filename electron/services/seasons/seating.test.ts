@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { SeasonNight, NightSeat } from './nights'
 import { seatsOn } from './seating'
 
-/** Rows A and B are the dear zone, C and D the cheap one. */
+/** Rows A and B are the expensive zone, C and D the cheap one. */
 const rows = [...'ABCD'].map((label, y) => {
   const row: NightSeat[] = []
   for (const x of [1, 2, 3, 4]) {
@@ -27,7 +27,7 @@ function seatsFor(usual: string, taken: string): string {
     .join(' ')
 }
 
-it('replaces each seat of a subscriber in its own zone, and moves those of one row together', () => {
+it('replaces each of a subscriber’s seats within its zone, and moves seats in the same row together', () => {
   expect(seatsFor('A1 C1', 'C1 C2')).toBe('A1 D1')
   expect(seatsFor('A1 C1 C2', 'C2 C3')).toBe('A1 D1 D2')
 })

@@ -5,11 +5,11 @@ import type { Package } from '#shared/seasons/package'
 import { bestGroups } from '#shared/selling/best-available'
 import type { SeasonNight, NightSeat } from './nights'
 
-/* Chooses the seats of a package. Nothing here is certain: the hold's transaction decides. */
+/* Chooses the seats for a package. The choice is only a proposal until the hold's transaction commits. */
 
 type SeasonNights = readonly [SeasonNight, ...SeasonNight[]]
 
-/** A seat in the same row is nearer than one as far away in another. */
+/** At equal distance, prefer a seat in the same row. */
 const rowWeight = 1.5
 
 export const priceIn = ({ prices }: Package, zone: string | undefined, priceType?: string) =>
@@ -23,10 +23,10 @@ const isFreeOn = (night: SeasonNight, { name }: NightSeat) => {
 export const freeNights = (nights: SeasonNights, seat: NightSeat): number =>
   nights.filter(night => isFreeOn(night, seat)).length
 
-/** A seat that is free on fewer dates is nobody's own. */
+/** A seat must be available on at least this many dates to be a subscriber's own seat. */
 export const fewestNights = (nights: SeasonNights): number => Math.ceil(nights.length / 2)
 
-/** For each area of the first date, one of `seatStates` by slot. */
+/** For each area of the first date, one `seatStates` value per slot. */
 export function mapOf(pack: Package, nights: SeasonNights): Record<string, string> {
   const [first] = nights
   const areas = new Map(
@@ -41,11 +41,11 @@ export function mapOf(pack: Package, nights: SeasonNights): Record<string, strin
   return Object.fromEntries([...areas].map(([areaId, states]) => [areaId, states.join('')]))
 }
 
-/** Each way in which so many sit side by side in a row. */
+/** Every run of `count` adjacent seats in a row. */
 const runsIn = (row: readonly NightSeat[], count: number) =>
   row.slice(count - 1).map((_, n) => row.slice(n, n + count))
 
-/** The zones of these seats, those of one price together, and the dearest first. */
+/** The zones of these seats, grouped by price, most expensive first. */
 function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) => number): string[][] {
   const prices = [...new Map(seats.map(seat => [seat.zoneId, seat]))].map(([zoneId, seat]) => ({
     zoneId,
@@ -57,8 +57,8 @@ function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) =>
 }
 
 /**
- * The party's own seats, on the first date's plan: around the one that was clicked, or else the best that are free on the
- * most dates, in the dearest zone that has them side by side. @throws Refusal `SEASON_REFUSED`
+ * The party's own seats on the first date's plan. These are the seats around the clicked one, or else the best seats
+ * available on the most dates, in the most expensive zone that has them side by side. @throws Refusal `SEASON_REFUSED`
  */
 export function ownSeats(
   pack: Package,
@@ -116,10 +116,10 @@ export function ownSeats(
 export const noPrice = (name: string) => new Refusal('SEASON_REFUSED', { reason: 'no-price', name })
 
 /**
- * A party's seats on one date: its own, or else the nearest of their kind, in its zone if possible. Who sits in one row
- * stays together if possible.
- * @param zoneOf gives the zone of one of the party's own seats
- * @param spared the names of seats that others have a right to
+ * A party's seats on one date: its own, or else the nearest of the same kind, in the same zone if possible. People in the
+ * same row stay together if possible.
+ * @param zoneOf returns the zone of one of the party's own seats
+ * @param spared the names of seats that others are entitled to
  * @throws Refusal `SEASON_REFUSED` if the date is sold out
  */
 export function seatsOn(

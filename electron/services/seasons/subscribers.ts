@@ -14,14 +14,14 @@ import { orderIdsOf, readOrders } from '../orders'
 import { offerTo } from './offer'
 import { type SeasonDependencies, packagesIn } from './parts'
 
-/** One person's season ticket in an order. `usual` is a ticket for her own seat. */
+/** One person's season ticket in an order. `usual` is a ticket for their usual seat. */
 export interface HeldSeasonTicket {
   order: Order
   lines: TicketLine[]
   usual: TicketLine
 }
 
-/** Whose season tickets these are: a customer's as the venue knows her today, or those of a name. */
+/** The owner of some season tickets: a customer's current record, or just a name. */
 export interface SeasonTicketOwner {
   key: string
   name: string | undefined
@@ -71,8 +71,8 @@ async function ownersIn(
 }
 
 /**
- * Last season's owners, with each renewed season ticket under whoever has its renewal. So the two seasons fit each other
- * also after an erasure, or after a merge was undone.
+ * Last season's owners, with each renewed season ticket assigned to the owner of its renewal. This keeps the two seasons
+ * matched after an erasure or an undone merge.
  */
 export function asRenewed(before: readonly SeasonTicketOwner[], now: readonly SeasonTicketOwner[]): SeasonTicketOwner[] {
   const renewing = new Map(now.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.renews, owner])))
@@ -88,7 +88,7 @@ export function asRenewed(before: readonly SeasonTicketOwner[], now: readonly Se
 const paidOf = (owner: SeasonTicketOwner | undefined): HeldSeasonTicket[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order)) ?? []
 
-/** The season tickets that give a right to a renewal: paid, paid in part, or on an invoice. */
+/** The season tickets eligible for renewal: paid, part-paid or invoiced. */
 export const renewableOf = (owner: SeasonTicketOwner | undefined): HeldSeasonTicket[] =>
   owner?.held.filter(({ order }) => hasValidTickets(order) || order.invoice || depositedMinor(order) > 0) ??
   []
@@ -100,7 +100,7 @@ export const seatsOf = (held: readonly HeldSeasonTicket[]): string[] => held.map
 const packageBefore = ({ replica }: SeasonDependencies, pack: Package | undefined) =>
   packagesIn(replica.state).find(({ packageId }) => packageId === pack?.follows)
 
-/** A package's subscribers, and its figures beside those of the season before. */
+/** A package's subscribers, and its figures compared with the previous season's. */
 export async function subscribersOf(parts: SeasonDependencies, pack: Package) {
   const last = packageBefore(parts, pack)
   const orders = await ordersAt(parts, pack)
@@ -134,7 +134,7 @@ export async function subscribersOf(parts: SeasonDependencies, pack: Package) {
   }
 }
 
-/** The single tickets in these orders that a subscriber has bought, or has got as another date for a cancelled one. */
+/** The single tickets in these orders that a subscriber bought, or received in place of a cancelled date. */
 function singlesOf(
   orders: readonly Order[],
   username: string | undefined,
@@ -147,7 +147,10 @@ function singlesOf(
     .flatMap(order => keptLines(order).filter(line => !line.season))
 }
 
-/** A date that was given back or exchanged is not among them, nor one for which the subscriber has single tickets. */
+/**
+ * The package dates missing from these season tickets, excluding dates that were refunded or exchanged, or that the
+ * subscriber has single tickets for.
+ */
 function datesLacking(
   { choose, eventIds }: Package,
   held: readonly HeldSeasonTicket[],
@@ -165,10 +168,10 @@ function datesLacking(
   })
 }
 
-/** `held` has one for each of its seats. */
+/** `held` has one entry for each seat in the row. */
 type SubscriberRow = Subscriber & { key: string; held: HeldSeasonTicket[] }
 
-/** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
+/** An owner's season tickets count as renewed up to the number they had last season, wherever they sit now. */
 function compared(now: readonly SeasonTicketOwner[], last: readonly SeasonTicketOwner[]): SubscriberRow[] {
   const before = asRenewed(last, now)
   const lastOwner = new Map(
@@ -189,7 +192,7 @@ function compared(now: readonly SeasonTicketOwner[], last: readonly SeasonTicket
         waiting: all.filter(ticket => !paid.includes(ticket)),
         lost: had.toSorted((a, b) => Number(goesOn(b)) - Number(goesOn(a))).slice(all.length),
       }
-      // Each open reservation has a deadline and an email of its own.
+      // Each open reservation has its own deadline and email.
       const groups = Object.entries(parts).flatMap(([state, held]) =>
         state === 'waiting'
           ? [...new Set(held.map(ticket => ticket.order))].map(order => ({

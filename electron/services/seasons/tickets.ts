@@ -18,12 +18,12 @@ export interface SeasonTicket {
   own: NightSeat | undefined
   /** The `holderId` of last season's ticket. */
   renews?: string | undefined
-  /** Last season's was a card. */
+  /** Whether last season's ticket was a card. */
   wasCard?: boolean | undefined
   dates: { night: SeasonNight; seat: NightSeat | undefined; type: TicketType; single: Price }[]
 }
 
-/** Who wants the package: with a seat of the first date's plan, or standing in a zone. */
+/** A person who wants the package, with either a seat on the first date's plan or a standing zone. */
 export type SeasonAttendee = { priceType: string; renews?: string | undefined; wasCard?: boolean } & (
   | { own: NightSeat }
   | { own?: undefined; zone: string }
@@ -77,7 +77,7 @@ export function proposalOf(tickets: readonly SeasonTicket[]): SeasonProposal {
   }
 }
 
-/** What a hold needs to take these tickets: their places, and the rule that shares each price among its dates. */
+/** The input for holding these tickets: their places, and the rule that splits each price across its dates. */
 export function asHold(
   { packageId, name }: Package,
   tickets: readonly SeasonTicket[],

@@ -19,10 +19,10 @@ import { seededRandom } from '../demo/venue/random'
  */
 
 const evening = 'evening'
-/** So few seats that every till is offered all that are left. */
+/** So few seats that every till is offered all the remaining ones. */
 const matinee = 'matinee'
 const fair = 'fair'
-/** More kinds of tickets than one step may have. */
+/** More ticket types than one step allows. */
 const stalls = Array.from({ length: 24 }, (_, n) => `stall-${n + 1}`)
 /** In this area, only blocked places are sold. */
 const kept = 'kept'
@@ -31,7 +31,7 @@ const priceMinor = 10_00
 
 const venue = venueForEachTest()
 
-/** Two thousand seats, as many standing places, a fair with many kinds of tickets, vouchers and gift cards. */
+/** Two thousand seats, two thousand standing places, a fair with many ticket types, vouchers and gift cards. */
 async function openEverything() {
   await openSmallVenue(venue.keys, 4_000)
   await openHall(venue.keys, { eventId: evening, rows: 40, blocks: [15, 20, 15] })
@@ -99,11 +99,11 @@ async function startJudged(): Promise<{ till: TestTerminal; malformed: string[] 
   return { till: await venue.start('T01', { connection: judged }), malformed }
 }
 
-/** What a cashier may do, each with sizes from one to the largest allowed. */
+/** The actions that a cashier can take, each with sizes from one to the maximum allowed. */
 function walkerOf(till: TestTerminal, random: () => number) {
   const { selling, seller } = till
   const upTo = (most: number) => 1 + Math.floor(random() * most)
-  /** The largest of all is drawn often: that is where a transaction is too large. */
+  /** Pick the maximum often, because that is where a transaction would be too large. */
   const sizeUpTo = (most: number) => (random() < 0.3 ? most : upTo(most))
   const oneOf = <T>(all: readonly T[]) => all[Math.floor(random() * all.length)] as T
   const sold: Order[] = []
@@ -115,7 +115,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
     ticketType: hallTicket.ticketType,
     priceType: 'adult',
   })
-  /** Places of many kinds, together as many as one step takes. */
+  /** Places of many ticket types, adding up to the maximum for one step. */
   const many = (kinds: number): PlaceSelection[] => {
     const each = Math.max(1, Math.floor(100 / kinds))
     const isFull = random() < 0.6
@@ -135,7 +135,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
       for (const wanted of inHundreds(sizeUpTo(2_000))) await selling.hold(seller, { ...sale, wanted })
     } else if (kind < 0.4) await selling.hold(seller, { ...sale, wanted: many(sizeUpTo(24)) })
     else {
-      // One more and one more, as a cashier presses the key: the group moves each time.
+      // Add one seat at a time, as a cashier does by pressing the key. The group moves each time.
       let { stored } = await selling.hold(seller, { ...sale, wanted: [best(sizeUpTo(100))] })
       for (let keys = upTo(4); keys > 0 && stored.lines.length < 100; keys--) {
         const count = Math.min(100, stored.lines.length + upTo(6))
@@ -188,7 +188,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
       if (random() < 0.5) await selling.releaseReservation(seller, { ...step, why: 'let-go' })
       else sold.push(await selling.collect(seller, { ...step, payments: paid(order.totalMinor) }))
     },
-    /** One adult more, and one more: the first choice wants a single new seat, the others as many as there are. */
+    /** Add one adult at a time. The first choice needs a single new seat, and the alternatives need a whole new set. */
     async grow() {
       const sale = newSale()
       let { stored } = await selling.hold(seller, { ...sale, wanted: [best(upTo(3), matinee)] })
@@ -227,7 +227,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
       if (!order) return
       const { basketId } = await held()
       const { totalMinor } = await selling.quote({ basketId, vouchers: [] })
-      // What vouchers took off stays off.
+      // Voucher discounts still apply.
       const offMinor = order.discounts.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
       const moreMinor = totalMinor - offMinor - order.totalMinor
       const payments = moreMinor > 0 ? paid(moreMinor) : []
@@ -272,7 +272,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
 }
 
 it.each(seeds(10))(
-  'never asks etcd for more than it takes (seed %i)',
+  'never exceeds etcd’s transaction limits (seed %i)',
   async seed => {
     await openEverything()
     const { till, malformed } = await startJudged()

@@ -49,8 +49,8 @@ async function sold(...slots: number[]): Promise<Order> {
   return (await till.selling.commit(cashier, { ...(await held('adult', ...slots)), payments })).order
 }
 
-describe('tickets that are given away', () => {
-  it('are sold, reserved and put on an invoice with a supervisor’s yes only, and the trail says whose', async () => {
+describe('complimentary tickets', () => {
+  it('need supervisor approval to be sold, reserved or invoiced, and the audit trail shows who approved', async () => {
     const sale = await held('comp', 0, 1)
     const made = { ...sale, payments: cash(0) }
     await expect(till.selling.commit(cashier, made)).rejects.toMatchObject(needed)
@@ -64,22 +64,22 @@ describe('tickets that are given away', () => {
     })
   })
 
-  it('are sold at once with a yes only', async () => {
+  it('need approval to be sold in one step', async () => {
     const sale = { orderId: newId(), wanted: as('comp', 4), expectedMinor: 0, payments: cash(0) }
     await expect(till.selling.sellAtOnce(cashier, sale)).rejects.toMatchObject(needed)
     expect((await till.selling.sellAtOnce(approved, sale)).order.status).toBe('sold')
   })
 
-  it('need none where the venue has them free for everybody they fit', async () => {
+  it('need no approval if the venue makes them free for everyone eligible', async () => {
     const { order } = await till.selling.commit(cashier, { ...(await held('carer', 2)), payments: cash(0) })
     expect(order.lines[0]).not.toHaveProperty('isComp')
   })
 })
 
-describe('money that goes back', () => {
+describe('refunding money', () => {
   const back = { payments: [], to: { method: 'cash' as const } }
 
-  it('takes a yes, by a refund as by an exchange for comps or for cheaper tickets', async () => {
+  it('needs approval, whether by a refund or by an exchange for comps or cheaper tickets', async () => {
     const order = await sold(0, 1)
     const refund = { ...step(order), places: [place(0)], amountMinor: hall.adultMinor, to: back.to }
     await expect(till.selling.refund(cashier, refund)).rejects.toMatchObject(needed)
@@ -93,7 +93,7 @@ describe('money that goes back', () => {
     expect(after.refunds).toMatchObject([{ amountMinor: hall.adultMinor }])
   })
 
-  it('takes none where nothing goes back: another seat at the same price, a comp’s other seat', async () => {
+  it('needs no approval if nothing is refunded: another seat at the same price, or another seat for a comp', async () => {
     const order = await sold(0)
     const { basketId } = await held('adult', 6)
     const moved = await till.selling.exchange(cashier, {
@@ -109,7 +109,7 @@ describe('money that goes back', () => {
     expect((await till.selling.exchange(cashier, again)).lines).toMatchObject([{ slot: 9 }])
   })
 
-  it('takes none for a sale that was just made, and one after its time', async () => {
+  it('needs no approval for a sale that was just made, but does after the time limit', async () => {
     expect(await till.selling.void(cashier, step(await sold(0)))).toMatchObject({ status: 'void' })
     const late = await sold(1)
     const text = keyspace.config.selling.encode({ holdTtlMs: 600_000, voidWithinMs: 0 })

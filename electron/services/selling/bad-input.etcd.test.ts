@@ -48,7 +48,7 @@ const everything = async () =>
     )
   ).flat()
 
-it('refuses an order’s id with another basket, here and at another till, and names the first order', async () => {
+it('refuses to reuse an order id with another basket, at this or another till, and identifies the first order', async () => {
   const { orderId, number } = await sold(north, 0)
   const first = { code: 'ORDER_EXISTS', data: { orderId, number } }
   for (const [till, slot] of [
@@ -60,19 +60,19 @@ it('refuses an order’s id with another basket, here and at another till, and n
     const again = till.selling.commit(till.seller, { basketId, orderId, payments: oneSeat })
     expect(await refusalOf(again)).toEqual(first)
     expect(await everything()).toEqual(before)
-    // The basket is as it was, and sold under an id of its own.
+    // The basket is unchanged, and can be sold under a new order id.
     await till.selling.commit(till.seller, { basketId, orderId: newId(), payments: oneSeat })
   }
 })
 
-it('refuses payments that do not add up, in every way of paying, and the basket stays', async () => {
+it('refuses payments that do not add up, for every payment method, and keeps the basket', async () => {
   const sale = await held(north, 0, 1)
   const before = await everything()
   for (const payments of [
     cash(79_99),
     cash(80_01),
     [...oneSeat, { method: 'card' as const, amountMinor: 39_99 }],
-    // The amounts add up, and less was handed over.
+    // The amounts add up, but less cash was tendered.
     cash(80_00, 79_00),
   ]) {
     const paid = { ...sale, payments }
@@ -93,10 +93,10 @@ it('refuses payments that do not add up, in every way of paying, and the basket 
   )
 })
 
-it('refuses an exchange into a seat that was taken meanwhile, and changes nothing', async () => {
+it('refuses an exchange for a seat that has been taken in the meantime, and changes nothing', async () => {
   const { orderId } = await sold(north, 0)
   const basket = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(1) })
-  // Its hold ends unnoticed, and somebody else buys the seat.
+  // The hold expires unnoticed, and someone else buys the seat.
   await venue.keys.leases.revoke(basket.leaseId)
   await south.caughtUp()
   await sold(south, 1)
@@ -113,7 +113,7 @@ it('refuses an exchange into a seat that was taken meanwhile, and changes nothin
   expect(await everything()).toEqual(before)
 })
 
-it('refuses a number outside the area, held, sold at once or blocked', async () => {
+it('refuses to hold, sell directly or block a slot outside the area', async () => {
   const outside = seats(20)
   const what = { code: 'NOT_FOUND', data: { what: 'place', id: 'hall 20' } }
   const { selling, seller } = north
@@ -130,7 +130,7 @@ it('refuses a number outside the area, held, sold at once or blocked', async () 
 it.each([
   ['ahead', hourMs],
   ['behind', -hourMs],
-])('sells at a till whose clock is an hour %s what the others do, and as long', async (_, aheadMs) => {
+])('a till whose clock is an hour %s sells the same tickets as the others, for just as long', async (_, aheadMs) => {
   const clock = { ...systemClock, now: () => Date.now() + aheadMs }
   await using off = await venue.start('T03', { clock, holdTtlMs: 60_000 })
   const leaseId = await venue.keys.leases.grant(60)

@@ -34,7 +34,7 @@ type SellingDependencies = {
   settings: SettingsService
   orders: Orders
   drawers: Drawers
-  /** How long a basket holds its places, if not as the venue has set it. */
+  /** Overrides the venue's setting for how long a basket holds its places. */
   holdTtlMs?: number
 }
 
@@ -53,14 +53,14 @@ export const sellingCapability = capability({
   routes: sellingRoutes,
 })
 
-/** One terminal of a process frees what has expired. */
+/** One terminal per process releases expired blocks and reservations. */
 export const expiryCapability = capability({
   alsoIn: ['training'],
   start: (terminal: Terminal & { selling: SellingService }) => ({ expiry: keepTime(terminal) }),
   backgroundJobs: ({ expiry }) => [expiry],
 })
 
-/** A training's cluster is never restored, so it loses no sales. */
+/** A training cluster is never restored, so it cannot lose sales. */
 export const lostSalesCapability = capability({
   alsoIn: ['hosted'],
   start: (_: Terminal & { selling: SellingService }) => ({}),

@@ -35,7 +35,7 @@ const codeOf = async (work: Promise<unknown>) => {
   return isRefusal(error) ? error.code : error
 }
 
-/** Waits until `probe` says that what was sent has reached the cluster, then lets answers through again. */
+/** Waits until `probe` confirms that the request has reached the cluster, then lets responses through again. */
 const healOnce = async (probe: () => Promise<unknown>, afterMs = 0) => {
   await expect.poll(probe).toBeTruthy()
   await delay(afterMs)
@@ -48,8 +48,8 @@ const heldSale = async (...slots: number[]) => {
   return { ...sale, payments: cash(slots.length * hall.adultMinor) }
 }
 
-describe('the answer to a commit', () => {
-  it('dropped: one order, told as done', async () => {
+describe('the response to a commit', () => {
+  it('dropped: one order, reported as done', async () => {
     const sale = await heldSale(0, 1)
     proxy.dropNextAnswer()
     const [receipt] = await Promise.all([north.selling.commit(north.seller, sale), healOnce(hasOrder)])
@@ -58,7 +58,7 @@ describe('the answer to a commit', () => {
     expect(await claimOf(0)).toMatchObject({ state: 'sale', orderId: sale.orderId })
   })
 
-  it('delayed past its deadline and past a second try: one order, told as done', async () => {
+  it('delayed past its deadline and past a retry: one order, reported as done', async () => {
     const sale = await heldSale(0)
     proxy.delayAnswers(4_500)
     const [receipt] = await Promise.all([north.selling.commit(north.seller, sale), healOnce(hasOrder, 5_000)])
@@ -66,7 +66,7 @@ describe('the answer to a commit', () => {
     expect((await orders()).map(order => order.status)).toEqual(['sold'])
   }, 30_000)
 
-  it('never coming: the page is told that the outcome is unknown, asks, and is told the truth', async () => {
+  it('never arriving: the page gets an unknown outcome, queries it, and gets the real result', async () => {
     const sale = await heldSale(0)
     proxy.dropNextAnswer()
     expect(await codeOf(north.selling.commit(north.seller, sale))).toMatchObject({ kind: 'outcome-unknown' })
@@ -76,7 +76,7 @@ describe('the answer to a commit', () => {
     expect(await orders()).toHaveLength(1)
   }, 40_000)
 
-  it('dropped for a sale at once: one order, and no place taken twice', async () => {
+  it('dropped for a direct sale: one order, and no place taken twice', async () => {
     const input = {
       orderId: newId(),
       wanted: standing(2),
@@ -92,8 +92,8 @@ describe('the answer to a commit', () => {
   })
 })
 
-describe('a message that is still under way', () => {
-  it('cannot make an order that was given up: the tombstone is there first', async () => {
+describe('a message that is still in flight', () => {
+  it('cannot create an abandoned order, because the tombstone is written first', async () => {
     const sale = await heldSale(0)
     proxy.stall('requests')
     const late = codeOf(north.selling.commit(north.seller, sale))
@@ -107,7 +107,7 @@ describe('a message that is still under way', () => {
   }, 30_000)
 })
 
-describe('a drop whose answer was lost', () => {
+describe('a drop whose response was lost', () => {
   it('with the seat sold elsewhere since: Pay is refused and nothing is overwritten', async () => {
     const sale = await heldSale(4, 5)
     proxy.dropNextAnswer()
@@ -130,8 +130,8 @@ describe('a drop whose answer was lost', () => {
   }, 30_000)
 })
 
-describe('a hold whose answer was lost', () => {
-  it('is sent again and stands once', async () => {
+describe('a hold whose response was lost', () => {
+  it('is resent and applied once', async () => {
     // Hold a seat first, so that the lease already exists.
     await north.selling.hold(north.seller, { ...newSale(), wanted: seats(6) })
     const sale = newSale()
@@ -149,8 +149,8 @@ describe('a hold whose answer was lost', () => {
   })
 })
 
-describe('a cluster that cannot be reached', () => {
-  it('refuses at once, in words, and sells again when it is back', async () => {
+describe('an unreachable cluster', () => {
+  it('causes an immediate refusal with a clear message, and selling resumes when it is back', async () => {
     const sale = await heldSale(0)
     proxy.refuse()
     proxy.cut()
@@ -171,9 +171,9 @@ async function hasOrder(): Promise<boolean> {
   return (await orders()).length > 0
 }
 
-describe('a sale tried again another way', () => {
-  it('is not denied while its first message may still come', async () => {
-    // Sold at once without an answer; then the same sale from a basket that has run out.
+describe('a sale retried by a different route', () => {
+  it('is not reported as failed while its first message may still arrive', async () => {
+    // A direct sale gets no response; then the same sale is retried from an expired basket.
     const sale = newSale()
     proxy.stall('requests')
     const atOnce = { orderId: sale.orderId, wanted: seats(5), expectedMinor: hall.adultMinor }
@@ -196,7 +196,7 @@ describe('a sale tried again another way', () => {
     }
   })
 
-  it('is found, and not called another sale, when its screen does not know yet that it was made', async () => {
+  it('is recognised as the same sale when its screen has not yet seen that it succeeded', async () => {
     const sale = await heldSale(0)
     proxy.stall('answers')
     await expect(north.selling.commit(north.seller, sale)).rejects.toMatchObject({ kind: 'outcome-unknown' })
@@ -207,7 +207,7 @@ describe('a sale tried again another way', () => {
   })
 })
 
-it('does not end the lease under a window that opens a basket, when another window’s opening is in doubt', async () => {
+it('does not revoke the lease while one window opens a basket and another window’s attempt has an unknown outcome', async () => {
   await north.selling.hold(north.seller, { ...newSale(), wanted: seats(0) })
   proxy.stall('answers')
   const second = newSale()
@@ -218,7 +218,7 @@ it('does not end the lease under a window that opens a basket, when another wind
   await delay(2_000)
   await proxy.resume()
   const [, told] = await Promise.all(opening)
-  // The answer that the till got about its seat stays true.
+  // The result that the till reported for its seat remains valid.
   await north.caughtUp()
   if (told === 'it worked') expect(await claimOf(2)).toMatchObject({ basketId: second.basketId })
   else

@@ -14,7 +14,7 @@ async function tillOfNewVenue() {
   return startTerminal(cluster, { namespace })
 }
 
-it('goes on keeping the places that a later state of a lost sale still has, and frees the others', async () => {
+it('keeps blocking the places that a later state of a lost sale still has, and frees the others', async () => {
   await using before = await tillOfNewVenue()
   const { basketId, orderId } = await held(before, 0, 1)
   const { order } = await before.selling.commit(before.seller, { basketId, orderId, payments: cash(80_00) })

@@ -5,19 +5,19 @@ import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../../data/ke
 import { placeAt, type ReplicaState, rivalsOf } from '../../data/replica'
 
 /*
- * The places of a lost sale are kept from sale until somebody decides about it. Their claims are blocks, which every
- * release understands. The sale's record owns them: a transaction that writes one of these claims also compares and
- * writes the record.
+ * The places of a lost sale are withheld from sale until a user resolves it. Their claims are blocks, which every release
+ * understands. The sale's record owns them: a transaction that writes one of these claims also compares and writes the
+ * record.
  */
 
-/** How many places one part of the transaction covers, taking the free ones. 2,000 places make forty parts. */
+/** How many places each part of the transaction covers, claiming the available ones. 2,000 places need forty parts. */
 const placesInPart = 50
 
 /**
- * Writes the record of a lost sale, and blocks those of its places that are free, and have no claimed rival. Places that
- * the venue does not have any more are left out.
- * @param record the record as it was read; undefined: there is none
- * @param given claims that were kept for an earlier state of the sale; those that it has no more are freed
+ * Writes the record of a lost sale, and blocks those of its places that are available and have no claimed rival. Places
+ * that no longer exist are skipped.
+ * @param record the record as it was read, or undefined if there is none
+ * @param given claims held for an earlier state of the sale; those it no longer needs are freed
  */
 export function keepingTxn(
   state: ReplicaState,
@@ -46,20 +46,20 @@ export function keepingTxn(
     const rivals = rivalsOf(state, { ...place, eventId, areaId }).map(claimKey)
     return [nested({ compare: [placeKey, ...rivals].map(absent), success: [put(placeKey, claim)] })]
   })
-  // etcd refuses a transaction that deletes a key and puts it.
+  // etcd rejects a transaction that both deletes and puts the same key.
   const freed = given.filter(kv => !places.includes(kv.key))
   const steps = [...freed.map(kv => remove(kv.key)), ...free]
   const parts = Array.from({ length: Math.ceil(steps.length / placesInPart) }, (_, n) =>
     nested({ compare: [], success: steps.slice(n * placesInPart, (n + 1) * placesInPart) }),
   )
   return {
-    // An area that is made smaller at the same moment must not get a claim past its end.
+    // If an area is being shrunk concurrently, it must not get a claim beyond its new size.
     compare: [unchanged(key, record?.modRevision ?? 0), ...[...areas].map(area => unchanged(...area))],
     success: [put(key, keyspace.lost.encode({ ...lost, keepsPlaces: true })), ...parts],
   }
 }
 
-/** The claims that are kept for a lost sale. The result holds as long as the sale's record is unchanged. */
+/** The claims held for a lost sale. The result is valid as long as the sale's record is unchanged. */
 export async function keptFor(connection: Connection, lost: StoredLostSale): Promise<KeyValue[]> {
   const places = placesOf(lost)
   if (!lost.keepsPlaces || places.length === 0) return []
@@ -73,7 +73,7 @@ export async function keptFor(connection: Connection, lost: StoredLostSale): Pro
   })
 }
 
-/** Writes a lost sale that somebody has decided about, and frees what was kept for it. */
+/** Writes a resolved lost sale and frees the places that were held for it. */
 export async function freeingTxn(
   connection: Connection,
   record: KeyValue,

@@ -11,7 +11,7 @@ const { eventId } = smallVenue
 const venue = venueForEachTest({ floor: largestGroup + 10 })
 let north: TestTerminal
 let south: TestTerminal
-/** What happens after north has read a page of baskets, before it acts on it. */
+/** Runs after `north` has read a page of baskets and before it acts on them. */
 let afterBaskets: () => Promise<unknown>
 
 beforeEach(async () => {
@@ -35,7 +35,7 @@ const disturbed: TestCluster['connection'] = (...wanted) => {
 
 const basketCount = async () => (await venue.keys.range('basket:', 'basket;', { countOnly: true })).count
 
-it('frees the baskets of a cancelled event, though one of them moves each time when it is about to be freed', async () => {
+it('frees the baskets of a cancelled event, even if one is relocated each time it is about to be freed', async () => {
   let { basketId } = (await south.selling.hold(south.seller, { ...newSale(), wanted: seats(0) })).stored
   let moves = 0
   afterBaskets = async () => {

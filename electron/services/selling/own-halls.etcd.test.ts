@@ -42,7 +42,7 @@ const step = (first: number, last = first) => ({
 const block = (first: number, last?: number) =>
   till.selling.blocks.block(till.seller, { ...step(first, last), kind: 'house', reason: '' })
 
-/** The first section's slots, and the counts of the events list. */
+/** The first section's slots, and the counts in the event list. */
 async function shown() {
   await till.caughtUp()
   const { state } = till.replica
@@ -51,7 +51,7 @@ async function shown() {
 }
 
 describe('a hall with a plan', () => {
-  it('puts the door and the reason of a restricted view on the ticket, however its place was chosen', async () => {
+  it('puts the door and the reason for a restricted view on the ticket, however the place was chosen', async () => {
     const view = { kind: 'restricted-view', viewNote: 'Pillar', door: '2' } as const
     const standing = [
       { areaId: 'pit', name: 'Pit', door: 'West', capacity: 9, points: [[0, -1]] },
@@ -66,7 +66,7 @@ describe('a hall with a plan', () => {
     expect(basket.stored.lines).toMatchObject([seat, { areaId: 'pit', door: 'West' }, seat])
   })
 
-  it('has its best seats before the stage of that plan', async () => {
+  it('has its best seats in front of that plan’s stage', async () => {
     const plan = gridPlan({ rows: 20, seats: 3 })
     const below = plan.fixtures.map(stage => ({
       ...stage,
@@ -76,7 +76,7 @@ describe('a hall with a plan', () => {
     expect((await hold(best(3))).stored.lines[0]?.placeLabel).toBe('Row 16, seat 1')
   })
 
-  it('neither counts nor sells the slots of seats that an earlier version had', async () => {
+  it('neither counts nor sells the slots of seats that only an earlier version had', async () => {
     await sellOwnHall(till, gridPlan({ rows: 1, seats: 5 }))
     await sellOwnHall(till, gridPlan({ rows: 1, seats: 5, change: ({ label }) => (label < '3' ? null : {}) }))
     expect(await shown()).toEqual({ states: '--...', capacity: 3, left: 3 })
@@ -86,7 +86,7 @@ describe('a hall with a plan', () => {
     await hold(seats(4))
   })
 
-  it('shows an open counter the new plan at once, even if only its zones differ', async () => {
+  it('updates an open counter with the new plan immediately, even if only its zones differ', async () => {
     const plan = gridPlan({ rows: 1, seats: 2 })
     await sellOwnHall(till, plan)
     const feed = till.replica.inventory(eventId)?.follow(undefined, AbortSignal.timeout(20_000))
@@ -100,7 +100,7 @@ describe('a hall with a plan', () => {
   })
 })
 
-/** In each row, the last seat is a wheelchair place instead of the first two. */
+/** In each row, the last seat is a wheelchair place that replaces the first two. */
 function planWithSpares(rows = 1): HallPlan {
   const spare = ({ seatId }: PlanSeat): Partial<PlanSeat> => ({
     kind: 'wheelchair',
@@ -112,8 +112,8 @@ function planWithSpares(rows = 1): HallPlan {
 }
 const spare = 3
 
-describe('a wheelchair place instead of two seats', () => {
-  it('ends them and is ended by them, on the map and in the counts, until it is released or refunded', async () => {
+describe('a wheelchair place that replaces two seats', () => {
+  it('excludes them and is excluded by them, on the plan and in the counts, until it is released or refunded', async () => {
     await sellOwnHall(till, planWithSpares())
     const untouched = { states: '...w', capacity: 3, left: 3 }
     expect(await shown()).toEqual(untouched)
@@ -143,7 +143,7 @@ describe('a wheelchair place instead of two seats', () => {
     expect(await shown()).toEqual(untouched)
   })
 
-  it('is refused by every way of claiming once a seat is taken, and the refusal names both', async () => {
+  it('cannot be claimed by any route once one of the seats is taken, and the refusal names both', async () => {
     await sellOwnHall(till, planWithSpares())
     await sell(seats(1))
     const ends = { slot: spare, placeLabel: 'Row 1, seat W' }
@@ -154,7 +154,7 @@ describe('a wheelchair place instead of two seats', () => {
     await refusedWith('SOLD_OUT', hold(best(1, 1)))
   })
 
-  it('cannot be had together with one of them, but instead of them in one step', async () => {
+  it('cannot be held together with one of them, but can replace them in one step', async () => {
     await sellOwnHall(till, planWithSpares())
     await refusedWith('SEAT_TAKEN', hold(seats(0, spare)))
     await refusedWith('SEAT_TAKEN', block(0, spare))
@@ -201,7 +201,7 @@ describe('a wheelchair place instead of two seats', () => {
     await refusedWith('LIMIT_EXCEEDED', hold(seats(...slots)))
   })
 
-  it('is neither kept for a lost sale nor brought back once a seat was sold since', async () => {
+  it('is neither blocked for a lost sale nor recovered if one of the seats has since been sold', async () => {
     await sellOwnHall(till, planWithSpares())
     const forget = await forgetfulFromNow(venue.keys)
     const { order } = await sell(seats(spare))

@@ -24,7 +24,7 @@ async function sell({ selling, seller }: TestTerminal) {
   return (await selling.sellAtOnce(seller, sale)).order
 }
 
-it('takes cash without a shift once the office has closed yesterday’s, in a venue that needs none', async () => {
+it('takes cash without a shift after the office has closed yesterday’s, if the venue does not require shifts', async () => {
   let days = 0
   const [till, office] = [await start('T01', () => days), await start('T02', () => days)]
   const shift = await openShift(till, 1, 0)
@@ -34,7 +34,7 @@ it('takes cash without a shift once the office has closed yesterday’s, in a ve
   expect((await sell(till)).shift).toBeUndefined()
 })
 
-it('keeps what a payment was before its correction, so that its closed shift can be added up again', async () => {
+it('keeps a payment’s original state after a correction, so that its closed shift can be recalculated', async () => {
   const till = await start('T01')
   const shift = await openShift(till, 1, 0)
   const { orderId } = await sell(till)

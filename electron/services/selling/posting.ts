@@ -14,14 +14,14 @@ import type { Uses } from '../../terminal/uses'
 import { dayAt, venueToday } from '../../terminal/venue-day'
 
 export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
-  /** Whether the shift was counted at this till while the cluster did not answer. */
+  /** Whether the shift was counted at this till while the cluster was unreachable. */
   isCounted?(shift: number): boolean
 }
 
 /**
- * The shift that a sale or a step at this till belongs to. The ledger names the tray in the till, and every
- * transaction compares the ledger. So nothing is sold into a tray after it was taken out, at whichever computer.
- * @throws Refusal `NO_SHIFT` for cash that has no tray to go into
+ * The shift that a sale or step at this till belongs to. The terminal's sequences record which tray is in the till, and
+ * every transaction compares them. So nothing can be sold into a tray once it has been taken out, from any computer.
+ * @throws Refusal `NO_SHIFT` for cash when there is no tray
  */
 export function shiftFor(
   options: PostingOptions,
@@ -30,10 +30,10 @@ export function shiftFor(
 ): ShiftMark | undefined {
   const { state } = options.replica
   const shift = sequences.shift && !options.isCounted?.(sequences.shift.number) ? sequences.shift : undefined
-  // A payment that began before the day's end is finished in its shift.
+  // A payment that began before the end of the day is completed in its original shift.
   if (shift && (shift.day >= venueToday(state, options.clock) || isSameShift(shift, begunIn(change))))
     return shift
-  // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
+  // A refusal sends no transaction, so it would never detect that another computer has taken the old tray out.
   const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
   const needsShift =
     isOver ||
@@ -45,7 +45,7 @@ export function shiftFor(
   return undefined
 }
 
-/** Whether a tray was taken out of this till today, and waits. Cash must not pass it by, even where it needs no shift. */
+/** Whether a tray was taken out of this till today and is paused. Cash must not bypass it, even if shifts are optional. */
 function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions): boolean {
   return [...state.drawers.values()].some(
     ({ shift }) =>
@@ -68,8 +68,8 @@ function hasCountedTray({ replica: { state }, terminalId }: PostingOptions, curr
 }
 
 /**
- * The shift that a card's answer or a refund still reaches while its tray is paused, as it is during the count. The tray
- * was last in this till, and the order is one of its own.
+ * The paused shift that a card result or a refund can still be posted to, unless it is being counted. Its tray must have
+ * been in this till last, and the order must belong to that shift.
  */
 export function pausedShiftFor(options: PostingOptions, change: OrderChange): ShiftMark | undefined {
   const {
@@ -83,21 +83,22 @@ export function pausedShiftFor(options: PostingOptions, change: OrderChange): Sh
   for (const { shift: mark } of [before, ...(before.steps ?? [])].reverse()) {
     const shift = mark && state.drawers.get(drawerKey(mark.drawer))?.shift
     if (!shift || !isSameShift(shift, mark) || lastStint(shift)?.terminalId !== terminalId) continue
-    // The replica may not have heard of the pause yet.
+    // The replica may not show the pause yet.
     const isCounted = shift.state === 'counting' || options.isCounted?.(shift.number)
     if (!isCounted && shift.day >= venueToday(state, clock)) return markOf(shift)
   }
   return undefined
 }
 
-/** The shift in which the payment began that an order is waiting for. */
+/** The shift in which the order's pending payment began. */
 export const begunIn = ({ before }: OrderChange): ShiftMark | undefined =>
   before?.status === 'paying' ? (before.steps?.at(-1) ?? before).shift : undefined
 
 /**
- * Lets this till's next audit record join the shift in which a payment was taken, wherever its tray is now. That is
- * for a payment that is finished late, booked to another method, or brought back after a restore. No record joins a closed shift.
- * @returns the shift, and what the transaction must compare and write for it
+ * Attaches this till's next audit record to the shift in which a payment was taken, wherever its tray is now. Used for a
+ * payment that is completed late, corrected to another method, or recovered after a restore. Records are never attached
+ * to a closed shift.
+ * @returns the shift, and the compares and writes that the transaction needs for it
  */
 export async function joinShift(
   { connection, terminalId }: Uses<'connection' | 'terminalId'>,
@@ -115,7 +116,10 @@ export async function joinShift(
   return { shift, other: { key: kv.key, modRevision: kv.modRevision, ops: [put(kv.key, text)] } }
 }
 
-/** Books a sale or a step: marks its money with the shift, and works out its posting and the till's running total. */
+/**
+ * Posts a sale or step: tags its payments and refunds with the shift, and calculates its posting and the till's running
+ * total.
+ */
 export function posted(
   { replica: { state }, clock }: PostingOptions,
   sequences: Sequences,

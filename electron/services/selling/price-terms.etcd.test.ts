@@ -56,7 +56,7 @@ const atOnce = (wanted: PlaceSelection[], expectedMinor: number) =>
     payments: cash(expectedMinor),
   })
 
-it('sells, reserves and invoices only whole parties, whose tickets add up to the sum', async () => {
+it('sells, reserves and invoices only whole parties, whose tickets add up to the party price', async () => {
   const { selling, seller } = till
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: [best(3, 'family')] })
@@ -81,7 +81,7 @@ it('sells, reserves and invoices only whole parties, whose tickets add up to the
   expect(pricesOf((await atOnce([pit(8, 'family')], 2 * familyMinor)).order)).toEqual([...shares, ...shares])
 })
 
-it('keeps the sum exact when tickets join a party, leave it, or are held in steps', async () => {
+it('keeps the total exact when tickets join a party, leave it, or are held in stages', async () => {
   const { selling, seller } = till
   const sale = newSale()
   const { basketId } = sale
@@ -103,13 +103,13 @@ it('keeps the sum exact when tickets join a party, leave it, or are held in step
   })
 })
 
-it('sells a group’s price only from its number of tickets, seated or standing', async () => {
+it('sells at a group price only from the minimum number of tickets, seated or standing', async () => {
   const nine = atOnce([best(4, 'group'), pit(5, 'group'), pit(1, 'adult')], 101_00)
   expect(await refusedWith('PRICE_NOT_MET', nine)).toEqual({ name: 'Group', rule: 'from', needs: 10, has: 9 })
   await atOnce([best(4, 'group'), pit(6, 'group')], 90_00)
 })
 
-it('lists an event from the lowest price that one person alone can pay', () => {
+it('lists an event’s lowest price as the lowest available to a single person', () => {
   expect(eventRow(till.replica.state.inventories.get(eventId))?.fromMinor).toBe(20_00)
 })
 
@@ -151,7 +151,7 @@ it('agrees with the report check on a party with a comp, a voucher, a fee, and o
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-it('exchanges no ticket for a part of a party’s price, but lets a member change seats for the same share', async () => {
+it('refuses an exchange for part of a party price, but lets a member change seats for the same share', async () => {
   const { selling, seller } = till
   async function exchangeOne(sold: PlaceSelection, totalMinor: number) {
     const { order } = await atOnce([sold], totalMinor)

@@ -16,7 +16,7 @@ type SellingRouteDependencies = Uses<'connection' | 'replica' | 'terminalId'> & 
   settings: SettingsService
 }
 
-/** These feeds never resume: a page that comes back starts from a snapshot, since past countdowns are of no use. */
+/** These feeds never resume. A reconnecting page starts from a snapshot, since old countdowns are useless. */
 export function sellingRoutes(parts: SellingRouteDependencies): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
   const { selling, orders, settings, connection } = parts
   const { baskets, blocks, view } = selling
@@ -62,7 +62,7 @@ export function sellingRoutes(parts: SellingRouteDependencies): Routes<'selling'
     },
     blocks: {
       ...blocks,
-      // An older till would sell a place that is on its way back to its hold.
+      // An older till would sell a place that is about to return to its block.
       unblockIntoBasket: (by, input) =>
         onceSwitchedOn(settings, blocks.unblockIntoBasket)(by, { ...input, role: by.role }).then(view),
     },
@@ -79,7 +79,7 @@ export function sellingRoutes(parts: SellingRouteDependencies): Routes<'selling'
       setNote: onceSwitchedOn(settings, selling.setNote),
       async find(asked) {
         const found = await orders.find(asked)
-        // The page shows the last orders while the cashier has yet to type.
+        // The page shows recent orders before the cashier starts typing.
         if (asked.of.by === 'recent') orders.loadNames()
         return found
       },
@@ -101,7 +101,7 @@ export function sellingRoutes(parts: SellingRouteDependencies): Routes<'selling'
   }
 }
 
-/** A sale or a basket with goods first raises a venue that may rise by itself. */
+/** A sale or basket with goods first raises the data format version, if it can be raised automatically. */
 const withGoods =
   <By extends Actor, Sale extends { goods?: readonly { kind: string }[] | undefined }, Sold>(
     settings: SettingsService,
@@ -113,7 +113,7 @@ const withGoods =
     return sell(by, sale)
   }
 
-/** An older till would take a refund that was donated for money that has left. */
+/** An older till would treat a donated refund as money paid out. */
 const withDonation =
   <By extends Actor, Step extends { to?: { method: string } | undefined }, Done>(
     settings: SettingsService,
@@ -122,7 +122,7 @@ const withDonation =
   (by: By, step: Step) =>
     (step.to?.method === 'donation' ? onceSwitchedOn(settings, act) : act)(by, step)
 
-/** An older till would not know that such a sale's tickets are still to be handed out. */
+/** An older till would not recognise that the tickets of such a sale are still awaiting collection. */
 const withCollector =
   <By extends Actor, Sale extends { collector?: unknown; isForCollection?: unknown }, Sold>(
     settings: SettingsService,
@@ -131,7 +131,7 @@ const withCollector =
   (by: By, sale: Sale) =>
     (sale.collector || sale.isForCollection ? onceSwitchedOn(settings, sell) : sell)(by, sale)
 
-/** Where the till does not drive its card terminal, money for a card is due until the cashier has keyed it in. */
+/** If the card terminal is not integrated with the till, a card refund stays due until the cashier has keyed it in. */
 const givingBack =
   <By extends Actor, Step extends { orderId: string; to?: { method: string } | undefined }, Done>(
     { settings, connection, replica, terminalId }: SellingRouteDependencies,

@@ -5,18 +5,18 @@ import { type ApprovalFacts, type StepName, takesApproval } from '#shared/users/
 export interface Seller {
   username: string
   name: string
-  /** The seller keys card refunds into a terminal that the till does not drive. They are due until she has done so. */
+  /** The seller keys card refunds into a standalone card terminal. They stay due until that is done. */
   refundsByHand?: boolean
 }
 
 /** The user who carries out a step, and who approved it. Managers and admins approve their own steps. */
 export interface Approved extends Seller {
   approvedBy: string | undefined
-  /** A cashier who works alone has approved her own step, with this reason. */
+  /** The reason given by a cashier who works alone and has approved their own step. */
   aloneBecause?: string | undefined
-  /** For a program: its call, which an order that it makes will name. */
+  /** For an integration: the id of its API call, which is stored in any order it creates. */
   callId?: string
-  /** Finds or makes the record of a shop's guest, who is the buyer. It is called once the sale has passed its checks. */
+  /** Finds or creates the buyer's customer record for a web shop sale. Called once the sale has passed validation. */
   recordGuest?: (() => Promise<string | undefined>) | undefined
 }
 

@@ -27,7 +27,7 @@ const sellSeats = async (till: TestTerminal, ...slots: number[]) => {
 }
 
 describe('a hold', () => {
-  it('row 38: a hold is one basket with its claims on one lease, and refuses the next till by name', async () => {
+  it('row 38: a hold is one basket with its claims on one lease, and the next till’s refusal names the holder', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     const basket = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(3, 4) })
@@ -57,7 +57,7 @@ describe('a hold', () => {
     }
   })
 
-  it('grows and shrinks as one basket, and goes with its last place', async () => {
+  it('grows and shrinks as one basket, which is deleted with its last place', async () => {
     await using north = await start()
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(1) })
@@ -71,14 +71,14 @@ describe('a hold', () => {
     expect(await all('claim:')).toEqual([])
   })
 
-  it('uses one lease for basket after basket', async () => {
+  it('reuses one lease for successive baskets', async () => {
     await using north = await start()
     const first = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(1) })
     const second = await north.selling.hold(north.seller, { ...newSale(), wanted: seats(2) })
     expect(second.leaseId).toBe(first.leaseId)
   })
 
-  it('that runs out frees its seats and says at Pay what can be held again', async () => {
+  it('that expires frees its seats, and Pay reports which can be held again', async () => {
     await using north = await start('T01', { holdTtlMs: 300 })
     await using south = await start('T02')
     const sale = newSale()
@@ -96,7 +96,7 @@ describe('a hold', () => {
 })
 
 describe('a sale', () => {
-  it('row 25: a basket becomes an order with its number, receipt, ledger and audit record, in one revision', async () => {
+  it('row 25: a basket becomes an order with its number, receipt, sequences and audit record, in one revision', async () => {
     await using north = await start()
     const receipt = await sellSeats(north, 0, 1)
     expect(receipt).toMatchObject({
@@ -117,7 +117,7 @@ describe('a sale', () => {
     expect(written.some(kv => kv.key.startsWith('basket:'))).toBe(false)
   })
 
-  it('says how many of the last places lie in other tills’ baskets', async () => {
+  it('reports how many of the last places are in other tills’ baskets', async () => {
     await openSmallVenue(venue.keys, 5)
     await using north = await start('T01')
     await using south = await start('T02')
@@ -129,7 +129,7 @@ describe('a sale', () => {
     expect(await refusedWith('SOLD_OUT', hold(south, 1))).toMatchObject({ left: 0, inBaskets: 2 })
   })
 
-  it('at once takes free numbers at random, down to the last, and says what is left when too few are', async () => {
+  it('without a basket takes available numbers at random, down to the last, and reports how many remain if too few do', async () => {
     await openSmallVenue(venue.keys, 30)
     await using north = await start('T01')
     await using south = await start('T02')
@@ -152,7 +152,7 @@ describe('a sale', () => {
     expect(await refusedWith('SOLD_OUT', sell(north))).toMatchObject({ left: 0 })
   })
 
-  it('asked for five times at once is one sale', async () => {
+  it('requested five times concurrently is one sale', async () => {
     await using north = await start()
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(9) })
@@ -170,7 +170,7 @@ describe('a sale', () => {
     ['too little', cash(39_99)],
     ['too much', cash(40_01)],
     ['less in the hand than on the line', cash(40_00, 30_00)],
-  ])('with %s is refused, and the basket stays', async (_, payments) => {
+  ])('with %s is refused, and the basket is kept', async (_, payments) => {
     await using north = await start()
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(9) })
@@ -192,8 +192,8 @@ describe('a sale', () => {
   })
 })
 
-describe('a wish that cannot be met as it stands', () => {
-  it('names the seat that is in it twice', async () => {
+describe('an invalid request', () => {
+  it('names the seat that it lists twice', async () => {
     await using north = await start()
     const wanted = seats(3, 3)
     const payments = cash(80_00)
@@ -208,7 +208,7 @@ describe('a wish that cannot be met as it stands', () => {
 describe('edits between hold and Pay', () => {
   const by = { username: 'ines', name: 'Ines', role: 'manager' as const }
 
-  it('of price or sale state leave the hold’s price standing, and stop the next hold', async () => {
+  it('to the price or sale state keep the hold’s price, and stop the next hold', async () => {
     await using north = await start()
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
@@ -226,7 +226,7 @@ describe('edits between hold and Pay', () => {
     await refusedWith('NOT_ON_SALE', north.selling.hold(north.seller, { ...newSale(), wanted: seats(1) }))
   })
 
-  it('are noticed by a till whose picture is old: it never holds past them', async () => {
+  it('are detected by a till with a stale replica, which never holds on outdated terms', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     await south.events.setPrice(by, {
@@ -240,7 +240,7 @@ describe('edits between hold and Pay', () => {
     expect(basket.stored.lines[0]?.priceMinor).toBe(50_00)
   })
 
-  it('refuse a sale at once whose price is not the one on the screen', async () => {
+  it('cause a direct sale to be refused if its price differs from the one on screen', async () => {
     await using north = await start()
     await north.events.setPrice(by, {
       eventId,
@@ -272,8 +272,8 @@ describe('edits between hold and Pay', () => {
   })
 })
 
-describe('what is in the journal', () => {
-  it('comes first: a till that cannot write it sells nothing, and says why', async () => {
+describe('the journal', () => {
+  it('is written first: a till that cannot write it sells nothing, and reports why', async () => {
     const north = await start()
     // Closing the journal's file makes every write fail, as on a broken disk.
     await north.selling.close()
@@ -284,11 +284,11 @@ describe('what is in the journal', () => {
     north.crash()
   })
 
-  it('is settled by the next start: a sale that was made is found, not made again', async () => {
+  it('is settled at the next start: a completed sale is found, not repeated', async () => {
     const sale = newSale()
     const first = await start()
     await first.selling.hold(first.seller, { ...sale, wanted: seats(0) })
-    // The commit leaves, and the machine dies before its answer is written down.
+    // The commit is sent, and the machine crashes before the response is recorded.
     await first.selling.commit(first.seller, { ...sale, payments: cash(40_00) })
     await appendFile(
       `${first.dataDir}/journal.ndjson`,
@@ -309,7 +309,7 @@ describe('what is in the journal', () => {
     expect(later).toMatchObject({ value: { recovered: [] } })
   })
 
-  it('is settled by the next start: a sale that was not made never will be, and its seats are free', async () => {
+  it('is settled at the next start: an incomplete sale can never complete, and its seats are released', async () => {
     const sale = newSale()
     const first = await start()
     await first.selling.hold(first.seller, { ...sale, wanted: seats(0) })
@@ -327,8 +327,8 @@ describe('what is in the journal', () => {
   })
 })
 
-describe('a page that asks what became of a sale', () => {
-  it('is told “not sold” only with a tombstone behind it, which the late sale then meets', async () => {
+describe('a page that queries the outcome of a sale', () => {
+  it('gets “not sold” only after a tombstone is written, which then blocks the late sale', async () => {
     await using north = await start()
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
@@ -345,7 +345,7 @@ describe('a page that asks what became of a sale', () => {
     expect(other.order.number).toBe('T01-000001')
   })
 
-  it('is told of the sale that was made', async () => {
+  it('gets the completed sale', async () => {
     await using north = await start()
     const { order } = await sellSeats(north, 0)
     expect((await north.selling.settle(order.orderId))?.order.number).toBe(order.number)

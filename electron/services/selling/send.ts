@@ -10,14 +10,15 @@ import {
 import type { Clock } from '../../platform/clock'
 import { isUnanswered } from '../../terminal/refusing'
 
-/** Between two tries of the same message; the connection has already waited for its deadline. */
+/** The pause before resending a message; the connection has already waited for its deadline. */
 const pauseMs = 100
 
 /**
- * Sends the same transaction until it is answered, for at most `forMs`. Every unanswered copy may still be carried out,
- * so `onUnanswered` is called for each. A full cluster always gives the same answer, so it gets no retry.
- * @throws ClusterFailure `outcome-unknown`, that of the first copy, when no copy was answered in time; any other kind only
- * when no copy is left without an answer.
+ * Resends the same transaction until it is answered, for at most `forMs`. Every unanswered copy may still be applied, so
+ * `onUnanswered` is called for each. There is no retry if the cluster is out of space, since the response would be the
+ * same.
+ * @throws ClusterFailure the first copy's `outcome-unknown` if no copy was answered in time; any other kind only if every
+ * copy was answered.
  */
 export async function sendUntilAnswered(
   connection: Connection,
@@ -44,9 +45,9 @@ export async function sendUntilAnswered(
 }
 
 /**
- * Resolves to undefined if a full cluster has answered the first copy. It may have applied it all the same, but nothing is in
- * flight, so a read shows the outcome.
- * @param isInDoubt a copy of an earlier try may still arrive, so that a read would prove nothing
+ * Resolves to undefined if the cluster answered the first copy with an out-of-space error. It may still have applied it,
+ * but nothing is in flight, so a read shows the outcome.
+ * @param isOutcomeUnknown a copy of an earlier attempt may still arrive, so a read would prove nothing
  */
 export const unlessFull = (
   sent: Promise<TxnResult>,

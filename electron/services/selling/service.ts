@@ -30,9 +30,9 @@ import { type WaitingListOffer, reserveOffer } from './waiting/reserve'
 
 export type { Seller } from './seller'
 
-/** Everything a terminal does to sell. Refusals and cluster failures are thrown; the router puts them into words. */
+/** A terminal's selling operations. Refusals and cluster failures are thrown; the router turns them into messages. */
 export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesService, OrderChanges {
-  /** Takes places into a basket. Releases overdue reservations if needed, and reports each to `onReleased`. */
+  /** Holds places in a basket. Releases overdue reservations if needed, and reports each to `onReleased`. */
   hold(
     seller: Seller,
     input: HoldInput,
@@ -42,7 +42,7 @@ export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesS
   onDone(listener: (done: DoneStep) => void): void
   prepare(input: { orderId: string }): void
   overduePlaces: Service<'selling'>['overdue']
-  /** Reserves free places for somebody on a waiting list. No listener of `onDone` hears of it. */
+  /** Reserves available places for a customer on a waiting list. `onDone` listeners are not notified. */
   reserveOffer(offer: WaitingListOffer): ReturnType<typeof reserveOffer>
   readonly overdue: Pick<Overdue, 'list' | 'noShows' | 'release'>
   readonly till: Feed<Till, Till>
@@ -52,9 +52,9 @@ export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesS
   /** An open basket of this terminal; undefined once it has ended. */
   basket(basketId: string): Till['baskets'][number] | undefined
   /**
-   * Settles what an earlier run of this terminal left open: each begun sale is found or gets a tombstone, and leftover
-   * holds are freed. Call it before selling, and again if it fails. Until it succeeds nothing is held or sold, because
-   * new work would be mistaken for a leftover.
+   * Settles the work left open by an earlier run of this terminal: each unfinished sale is found or gets a tombstone, and
+   * leftover holds are freed. Call it before selling, and again if it fails. Until it succeeds nothing is held or sold,
+   * because new work would be mistaken for a leftover.
    * @throws ClusterFailure
    */
   recover(): Promise<void>
@@ -64,7 +64,7 @@ export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesS
   told(ids: readonly string[]): void
   /** Whether a restart interrupted this sale or step. The feed reports it until `told` is called. */
   wasCutShort(id: string): boolean
-  /** Takes the names of erased customers out of the terminal's journal. */
+  /** Removes the names of erased customers from the terminal's journal. */
   forgetErased(): Promise<void>
   close(): Promise<void>
 }
@@ -73,7 +73,7 @@ export interface SellingOptions extends TerminalParts, PostingOptions {
   dataDir: string
   /** How long a basket holds its places. */
   holdTtlMs: () => number
-  /** In [0, 1): which of the free numbers is taken. */
+  /** Returns a number in [0, 1), used to pick among the available place numbers. */
   random?: () => number
 }
 
@@ -83,7 +83,7 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
   const random = options.random ?? (() => randomInt(2 ** 32) / 2 ** 32)
   const journal = await openJournal(join(dataDir, journalName), log)
   options.auditLog.goOnAfter(journal.lastNumbersOf(options.terminalId), journal.lastMark)
-  // A page that comes back always starts from a snapshot: the countdowns of the past are of no use.
+  // A reconnecting page always starts from a snapshot, since old countdowns are useless.
   const epoch = randomUUID()
   let changes = 0
   const publish = () => till.publish(++changes, now())
@@ -118,7 +118,7 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
     ...createBlockBasket({ ...options, baskets }),
     ...createUnblockIntoBasket({ ...options, random, leases, baskets }),
   }
-  // A step that was cut short and not done has been done anew, or dropped for another.
+  // An interrupted step that was never applied has now been redone or superseded.
   listeners.push(({ order, isUnattended }) => {
     const undone = [...journal.untold].filter(([, one]) => one.orderId === order.orderId && !one.isDone)
     if (!isUnattended) told(undone.map(([id]) => id))

@@ -24,7 +24,7 @@ const { areaId } = hall
 const price = hall.adultMinor
 const slots = [0, 1, 2, 3]
 
-/** What each slot has to be, by the table. */
+/** The expected state of each slot, according to the transition table. */
 interface SlotModel {
   conditions: SlotCondition[]
 }
@@ -51,7 +51,7 @@ const range = (slot: number) => ({
 
 type SlotAction = (real: Real, slot: number, till: number) => Promise<unknown>
 
-/** How each step is taken on one slot. Each uses new ids, so that it never counts as a retry. */
+/** How to perform each step on one slot. Each uses new ids, so that it is never treated as a retry. */
 const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>, SlotAction> = {
   async hold({ tills, last }, slot, till) {
     const ids = { basketId: newId(), orderId: newId() }
@@ -141,14 +141,14 @@ const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>
     const ids = { basketId: newId(), orderId: newId() }
     const wanted = [{ ...place(slot), ticketType: hall.ticketType, priceType: 'adult' }]
     await selling.blocks.unblockIntoBasket(seller, { ...ids, operationId: newId(), wanted })
-    // The table leaves out that such a place goes back to its block.
+    // The table does not model such a place returning to its block.
     await at(tills, till).connection.txn({ compare: [], success: [remove(lentKey(place(slot)))] })
     for (const each of tills) await each.caughtUp()
     last[slot] = { till, ...ids }
   },
 }
 
-/** The device's answer for the card of a slot in condition `of`. In any other condition there is no card to name. */
+/** The device's result for the card of a slot in condition `of`. In any other condition there is no pending card. */
 function lastWord(outcome: 'charged' | 'not-charged', of: SlotCondition): SlotAction {
   return (real, slot, till) =>
     onOrder(real, slot, till, async ({ selling, seller }, step) => {
@@ -184,7 +184,7 @@ function at<T>(list: readonly T[], where: number | { till: number } | undefined)
   return found
 }
 
-/** What etcd says of every slot. */
+/** The condition of every slot in etcd. */
 async function conditions({ keys }: Real): Promise<(SlotCondition | undefined)[]> {
   return Promise.all(
     slots.map(async slot => {
@@ -206,7 +206,7 @@ const note = (...steps: SlotStepName[]) => {
 type Deedable = keyof typeof deeds
 const stepNames = Object.keys(deeds) as Deedable[]
 
-/** Tries `step` on a slot: taken where the table has it, and refused without a trace everywhere else. */
+/** Attempts `step` on a slot. It must succeed if the table allows it, and otherwise be refused with no side effects. */
 async function attempt(step: Deedable, slot: number, till: number, model: SlotModel, real: Real): Promise<void> {
   const { from, to } = slotSteps[step]
   const before = model.conditions[slot]
@@ -225,7 +225,7 @@ async function attempt(step: Deedable, slot: number, till: number, model: SlotMo
   expect(await conditions(real)).toEqual(model.conditions)
 }
 
-/** Any step on any slot, whatever that is. */
+/** Any step on any slot, regardless of its condition. */
 class Try implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly step: Deedable,
@@ -237,7 +237,7 @@ class Try implements fc.AsyncCommand<SlotModel, Real> {
   toString = () => `try ${this.step} ${this.slot} at ${this.till}`
 }
 
-/** One of the steps that the table has for the slot as it is. */
+/** A step that the table allows in the slot's current condition. */
 class Go implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly choice: number,
@@ -252,7 +252,7 @@ class Go implements fc.AsyncCommand<SlotModel, Real> {
   toString = () => `go ${this.choice} ${this.slot} at ${this.till}`
 }
 
-/** A sold seat for a held one. */
+/** Exchanges a sold seat for a held one. */
 class Exchange implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly sold: number,
@@ -280,7 +280,7 @@ class Exchange implements fc.AsyncCommand<SlotModel, Real> {
   toString = () => `exchange ${this.sold} for ${this.held}`
 }
 
-/** Two sold seats change their orders. */
+/** Swaps two sold seats between their orders. */
 class Swap implements fc.AsyncCommand<SlotModel, Real> {
   constructor(
     readonly one: number,
@@ -319,7 +319,7 @@ const commands = [
   fc.tuple(slot, slot).map(([one, other]) => new Swap(one, other)),
 ]
 
-/** Walks a fresh venue, both tills open, and audits it at the end. */
+/** Runs the commands against a fresh venue with both tills open, and audits it at the end. */
 async function walk(commands: Iterable<fc.AsyncCommand<SlotModel, Real>>): Promise<void> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
@@ -336,7 +336,7 @@ async function walk(commands: Iterable<fc.AsyncCommand<SlotModel, Real>>): Promi
   expect(await auditKeyspace(keys)).toMatchObject({ violations: [] })
 }
 
-it('takes every step of the table', async () => {
+it('covers every step in the table', async () => {
   taken.clear()
   const on = (s: number, ...steps: Deedable[]) => steps.map(step => new Try(step, s, 0))
   await walk([
@@ -354,7 +354,7 @@ it('takes every step of the table', async () => {
   expect([...taken.keys()].sort()).toEqual(Object.keys(slotSteps).sort())
 })
 
-it('goes through no step but those of the table, whatever is tried on it', { timeout: 900_000 }, async () => {
+it('allows only the steps in the table, whatever is attempted', { timeout: 900_000 }, async () => {
   await fc.assert(fc.asyncProperty(fc.commands(commands, { maxCommands: 60, size: 'max' }), walk), {
     numRuns: soaking ? 200 : 8,
     endOnFailure: true,

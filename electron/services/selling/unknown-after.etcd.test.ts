@@ -14,7 +14,10 @@ const { hall } = smallVenue
 let cluster: TestCluster
 let namespace: string
 let till: TestTerminal
-/** What becomes of the till's calls: carried out and never answered, still on their way, not even taken, or met by a full store before or after it applies them. */
+/**
+ * How the till's calls behave: applied but unanswered, still in flight, rejected outright, or failing with an
+ * out-of-space error before or after being applied.
+ */
 let line: 'whole' | 'answers-lost' | 'delayed' | 'down' | 'full' | 'filling'
 let aheadMs: number
 
@@ -45,7 +48,7 @@ const behindTheLine: TestCluster['connection'] = (...wanted) => {
       if (line === 'answers-lost' || line === 'filling') await connection.txn(...call)
       if (line === 'full' || line === 'filling')
         throw new ClusterFailure('outcome-unknown', 'full', 'no-space')
-      // Move the clock past the time for resending.
+      // Move the clock past the resend deadline.
       aheadMs += 60_000
       throw new ClusterFailure('outcome-unknown', 'the answer is lost')
     },
@@ -58,7 +61,7 @@ async function held(...slots: number[]) {
   return { ...sale, payments: cash(slots.length * hall.adultMinor) }
 }
 
-it('does not call a sale undone, while a copy may arrive, because the next try reached nobody', async () => {
+it('does not report a sale as failed when a retry cannot connect and an earlier copy may still arrive', async () => {
   const sale = await held(0)
   line = 'answers-lost'
   await expect(till.selling.commit(till.seller, sale)).rejects.toMatchObject({ kind: 'outcome-unknown' })
@@ -68,7 +71,7 @@ it('does not call a sale undone, while a copy may arrive, because the next try r
   expect((await till.selling.settle(sale.orderId))?.order.status).toBe('sold')
 })
 
-it('does not call a step undone, while a copy may arrive, because the next try reached nobody', async () => {
+it('does not report a step as failed when a retry cannot connect and an earlier copy may still arrive', async () => {
   const { orderId, ...sale } = await held(0)
   await till.selling.commit(till.seller, { ...sale, orderId })
   const step = { orderId, operationId: newId() }
@@ -80,7 +83,7 @@ it('does not call a step undone, while a copy may arrive, because the next try r
   expect((await till.selling.settleStep(step))?.status).toBe('void')
 })
 
-it('says of what never left that it was not done', async () => {
+it('reports a request that was never sent as not done', async () => {
   const sale = await held(0)
   line = 'down'
   await expect(till.selling.commit(till.seller, sale)).rejects.toMatchObject({ kind: 'unavailable' })
@@ -91,7 +94,7 @@ it('says of what never left that it was not done', async () => {
   await expect(till.selling.void(till.seller, step)).rejects.toMatchObject({ kind: 'unavailable' })
 })
 
-it('says at once whether a full store has taken a sale or a step', async () => {
+it('reports immediately whether a full store has applied a sale or a step', async () => {
   const sale = await held(0)
   const step = { orderId: sale.orderId, operationId: newId() }
   line = 'full'
@@ -116,7 +119,7 @@ it('does not trust a read of a full store while an earlier copy may arrive', asy
   line = 'whole'
 })
 
-it('starts again with a step in its journal whose order is not there, as after a restore', async () => {
+it('restarts with a journalled step whose order is missing, as after a restore', async () => {
   const { dataDir } = till
   await till.selling.close()
   till.crash()

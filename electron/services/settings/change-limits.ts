@@ -5,9 +5,9 @@ const minuteMs = 60_000
 
 /** How long after a sale each change is allowed: from `config:selling`, or the defaults. */
 export interface ChangeLimits {
-  /** An order may be voided: a slip of the finger, not a change of mind. */
+  /** Time limit for voiding an order. Meant for input errors, not a change of mind. */
   voidWithinMs: number
-  /** A payment may be booked to another method: until the day is counted. */
+  /** Time limit for correcting a payment's method. Meant to last until the day's takings are counted. */
   correctWithinMs: number
 }
 

@@ -14,7 +14,10 @@ export function freeToAll({ settings }: Pick<ReplicaState, 'settings'>): string[
   return settingOf({ settings }, 'selling')?.freeToAll ?? [...new Set([carer, child, infant, ...usually])]
 }
 
-/** The defaults follow the language of the books, and the prices of existing events do not. So a change of language stores them. */
+/**
+ * The defaults follow the accounting language, but the prices of existing events do not, so the defaults are stored when
+ * the language changes.
+ */
 export async function keepingFreeToAll({ connection, replica }: Uses<'connection' | 'replica'>) {
   const { state } = replica
   const { selling } = keyspace.config

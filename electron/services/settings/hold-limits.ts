@@ -4,13 +4,13 @@ const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000
 const defaultMaxExtensions = 4
 
-/** How long and how often this venue lets baskets be held: what `config:selling` says, or the defaults. */
+/** The venue's limits on holding and extending baskets: from `config:selling`, or the defaults. */
 export interface HoldLimits {
   /** How long a basket holds its places. */
   holdTtlMs: number
-  /** The longest time a basket may be put aside for. */
+  /** The longest time a basket may be parked. */
   asideTtlMs: number
-  /** How often a basket's own till may extend it. */
+  /** How many times a basket's own till may extend it. */
   maxExtensions: number
 }
 

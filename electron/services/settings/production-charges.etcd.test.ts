@@ -65,7 +65,7 @@ it('charges a production’s own tax and fee, keeps them when it gets more dates
   ])
 })
 
-it('charges them to a web shop too, and names them on the receipt of what goes back', async () => {
+it('charges them to a web shop too, and lists them on a refund receipt', async () => {
   await using till = await startPrintingTill({ printsTickets: false, printsReceipt: true })
   const { page, printer } = till
   await page.settings.setCharges(change)

@@ -12,7 +12,7 @@ import type { Uses } from '../../terminal/uses'
 
 const kind = keyspace.config.charges
 
-/** Gives a production its own tax or fee, or takes them away. @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE` */
+/** Sets or removes a production's own tax or fee. @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE` */
 export async function setCharges(
   options: Uses<'connection' | 'replica' | 'auditLog'>,
   by: Actor,
@@ -41,7 +41,7 @@ export async function setCharges(
   })
 }
 
-/** For the step in which a single performance begins a new production: it brings its tax and fee along. */
+/** Carries over a single performance's tax and fee when it becomes the first date of a new production. */
 export async function bringingCharges(connection: Connection, eventId: string, productionId: string) {
   const kv = await connection.get(kind.key())
   const compare = [unchanged(kind.key(), kv?.modRevision ?? 0)]

@@ -2,7 +2,10 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Actor } from '../../terminal/audit-log'
 import type { SettingsService } from './service'
 
-/** Wraps a step that older tills would misread. The step then throws the Refusal `HOUSE_NOT_RAISED` while it must wait. */
+/**
+ * Wraps a step that older tills would misread, so that it throws the Refusal `HOUSE_NOT_RAISED` until new features are
+ * enabled.
+ */
 export const onceSwitchedOn =
   <By extends Actor, Step, Done>(settings: SettingsService, act: (by: By, step: Step) => Promise<Done>) =>
   async (by: By, step: Step) => {

@@ -21,21 +21,21 @@ import { freeToAll, keepingFreeToAll } from './free-to-all'
 import { holdLimits } from './hold-limits'
 import { setCharges } from './production-charges'
 
-/** The settings of the venue. Every till follows them, so a change holds at all of them at once. */
+/** The venue's settings. Every till watches them, so a change applies to all tills immediately. */
 export interface SettingsService extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
-  /** Raises a venue that may rise by itself. @returns whether it is at that level now */
+  /** Raises the data format version, if it can be raised automatically. @returns whether the venue is now at that version */
   raiseFor(by: Actor, formatVersion: keyof typeof formatVersions): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']
   setBackupFolder: Service<'backups'>['setFolder']
 }
 
-/** The values for settings that nobody has set. */
+/** The defaults for unset settings. */
 type SellingDefaults = Pick<
   SellingSettings,
   'holdTtlMs' | 'maxExtensions' | 'asideTtlMs' | 'freeToAll' | 'voidWithinMs' | 'correctWithinMs'
 >
 
-/** The id of a venue that is set up here, and not by the demo or an import. */
+/** The id of a venue created in the settings, rather than by the demo or an import. */
 const firstVenueId = 'house'
 const { config, venue: venueKind } = keyspace
 
@@ -108,9 +108,9 @@ export function createSettings(options: SettingsOptions): SettingsService {
       await editRecord(options, edit, async venue => {
         const chosen = await chosenVenue(options)
         const now = venue && venueSettingsOf(venue, chosen.choice, replica.state)
-        // A retry after a lost answer.
+        // A retry after a lost response.
         if (isDeepStrictEqual(now, wanted)) return { value: venue }
-        // Somebody set the venue up meanwhile, or took it away.
+        // The venue was created or removed concurrently.
         if ((now === undefined) !== (seen === undefined) || chosen.venueId !== venueId)
           throw new Refusal('EDITED_MEANWHILE', { what: wanted.name })
         const next = now && seen ? withChangedFields(now.name, { now, seen, wanted }) : wanted
@@ -134,7 +134,7 @@ export function createSettings(options: SettingsOptions): SettingsService {
           ],
           action: 'house-set',
           detail: { from: now ?? null, to: next },
-          // The caller may create the first event next, which finds its venue in the replica.
+          // The caller may create the first event next, which looks up its venue in the replica.
           onWritten: revision => replica.reached(revision),
         }
       })

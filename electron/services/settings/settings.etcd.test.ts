@@ -49,8 +49,8 @@ const signedIn = async (app: TestApp): Promise<TerminalClient> => {
 
 const code = (error: unknown) => (error as { code?: string }).code
 
-describe('the settings of the venue', () => {
-  it('give an empty venue a name and a zone, once', async () => {
+describe('the venue’s settings', () => {
+  it('give an empty venue a name and a time zone, once', async () => {
     await using app = await start()
     const page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })
@@ -69,7 +69,7 @@ describe('the settings of the venue', () => {
     expect(await page.settings.setHouse(nowhere).catch(code)).toBe('BAD_REQUEST')
   })
 
-  it('take no postcode while an older till could print the address without it', async () => {
+  it('refuse a postcode while an older till could print the address without it', async () => {
     const keys = connect({ endpoints: cluster.endpoints, namespace, seed: 'test', log })
     onTestFinished(() => keys.close())
     await using app = await start()
@@ -81,7 +81,7 @@ describe('the settings of the venue', () => {
     })
   })
 
-  it('keep the free tickets of a venue with events when the language of its books changes', async () => {
+  it('keep the free tickets of a venue with events when its accounting language changes', async () => {
     const keys = connect({ endpoints: cluster.endpoints, namespace, seed: 'test', log })
     onTestFinished(() => keys.close())
     await openSmallVenue(keys)
@@ -93,7 +93,7 @@ describe('the settings of the venue', () => {
     expect((await page.settings.read()).selling.freeToAll).toEqual(['Carer', 'Child', 'Infant'])
   })
 
-  it('move the end of the business day, only to a time of day, and keep it for a caller that names none', async () => {
+  it('accept only a time of day as the end of the business day, and keep it if the caller omits it', async () => {
     await using app = await start()
     const page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })
@@ -108,7 +108,7 @@ describe('the settings of the venue', () => {
     expect(moved).toMatchObject({ city: 'Cobh', businessDayStartsAt: '06:00' })
   })
 
-  it('change at another till in the moment they are set, and what was seen before is refused', async () => {
+  it('reach another till immediately, and an edit based on stale values is refused', async () => {
     await using north = await start()
     await north.page().session.setUp({ ...admin, operationId: newId() })
     await using south = await start()

@@ -2,7 +2,7 @@ import { hash as hashOf } from 'node:crypto'
 import { once } from 'node:events'
 import type { Signed, SigningDeviceKind } from '#shared/signing/signing'
 
-/** What is to be signed. A certified device keeps its own counter and clock, and needs only the hash. */
+/** The data to sign. A certified device keeps its own counter and clock, and needs only the hash. */
 export interface ToSign {
   terminalId: string
   hash: string
@@ -16,7 +16,7 @@ export interface SigningDevice {
 }
 
 export const signingDevices: Record<SigningDeviceKind, SigningDevice> = {
-  // It has no secret: its signature is a checksum that anybody can work out.
+  // The stand-in has no secret: its signature is a checksum that anyone can calculate.
   'stand-in': {
     async sign({ terminalId, hash, at, lastCounter }) {
       const [serial, counter] = [`STAND-IN-${terminalId}`, lastCounter + 1]

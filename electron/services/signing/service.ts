@@ -7,13 +7,13 @@ import { editRecord } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { deviceOf, signTrail } from './sign-trail'
 
-/** Has this till's signing device sign each receipt and each Z report, and finds the signatures of every till. */
+/** Signs each receipt and Z report with this till's signing device, and looks up signatures from any till. */
 export interface SigningService extends Service<'signing'> {
-  /** Signs what is new. Nobody waits for it. */
+  /** Signs new documents in the background. */
   wake(): void
   /**
-   * Waits until this till has signed what it has made.
-   * @returns undefined if no device was switched on for that paper
+   * Waits until this till has signed all its documents.
+   * @returns undefined if no device was enabled for that document
    * @throws ClusterFailure
    */
   signatureOf(terminalId: string, name: string): Promise<Signature | undefined>
@@ -40,7 +40,7 @@ export async function createSigning(options: TerminalParts): Promise<SigningServ
     const kv = await connection.get(key)
     return kv && signer.read(kv)
   }
-  /** A till that has never had a device asks the cluster nothing. */
+  /** A till that has never had a device makes no further cluster requests. */
   let hasSigned = (await connection.get(key)) !== undefined
   const signNew = () => queue.execute(() => signTrail(options))
   const wake = () => {

@@ -9,16 +9,16 @@ import { signingDevices, type ToSign } from './devices'
 
 type TrailSigningDependencies = Uses<'connection' | 'terminalId' | 'clock' | 'log'>
 
-/** A receipt waits no longer for its signature. */
+/** The longest that a receipt waits for its signature. */
 const signWithinMs = 1_500
 
-/** The device that a till's record names; none if it is one of a later release. */
+/** The device named in a till's record; undefined if it is a kind from a later release. */
 export const deviceOf = (signer: StoredSigner | undefined): SigningDeviceKind | undefined =>
   signingDeviceKinds.find(kind => kind === signer?.device)
 
 /**
- * Signs the receipts and Z reports in this till's audit trail that have no signature yet, in their order. So a sale
- * never waits for the device, and what a crash left unsigned is signed at the next start.
+ * Signs the unsigned receipts and Z reports in this till's audit trail, in order. This way a sale never waits for the
+ * device, and anything left unsigned by a crash is signed at the next start.
  * @throws ClusterFailure
  */
 export async function signTrail(options: TrailSigningDependencies): Promise<void> {
@@ -37,7 +37,7 @@ export async function signTrail(options: TrailSigningDependencies): Promise<void
     const { name, ...about } = { ...paper, at: instantOf(clock) }
     const signed: Signed | undefined =
       kind && (await ask(options, kind, { ...about, terminalId, lastCounter: own.lastCounter }))
-    // The receipts behind it have waited for this failure too, so the device is not asked for them.
+    // The remaining receipts have already been delayed by this failure, so skip the device for them.
     if (!signed) kind = undefined
     own = { ...own, lastRecord: about.record, lastCounter: signed?.counter ?? own.lastCounter }
     const key = signature.key(terminalId, name)
@@ -51,7 +51,7 @@ export async function signTrail(options: TrailSigningDependencies): Promise<void
   }
 }
 
-/** The receipt or the Z report that an audit record has numbered. */
+/** The receipt or Z report that an audit record refers to. */
 function paperOf(record: AuditRecord): { name: string; record: number; hash: string } | undefined {
   const receipt = record.posting?.receipt
   if (receipt !== undefined) return { name: signedName('R', receipt), record: record.n, hash: record.hash }

@@ -7,7 +7,7 @@ import { closeWith, openShift, sellFor, startDrawerVenue } from '../../tools/tes
 import { startFakePrinter } from '../../tools/testing/fake-printer'
 import { settingsFor } from '../../tools/testing/printing-till'
 
-it('signs each receipt and Z report once with a counter, notes a failure, and sells on', async () => {
+it('signs each receipt and Z report once with a counter, records a failure, and keeps selling', async () => {
   await using venue = await startDrawerVenue()
   await using printer = await startFakePrinter()
   const { manager, cashier } = await venue.start()

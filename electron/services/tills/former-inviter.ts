@@ -8,8 +8,8 @@ import type { InvitationService } from './invitations'
 import { addressNear } from './invitations/own-addresses'
 
 /**
- * After a restore on an invited till, the computer that had the venue may come back and sell the same places. This till
- * looks out for it, and gives it a code, with which it leaves its own data and joins.
+ * After a restore on an invited till, the computer that used to host the venue may come back and sell the same places.
+ * This till watches for it and sends it a code, which makes it leave its own data and join this cluster.
  */
 export function callFormerInviter(
   terminal: Terminal & { computer: Computer; invitations: InvitationService },
@@ -26,7 +26,7 @@ export function callFormerInviter(
         former && join(computer.dataDir, await lastTillFolder(computer.dataDir, former.folder)) === ownDir
       if (!former?.hosts || !isSameVenue || !invitations.state().addresses) return Number.POSITIVE_INFINITY
       const found = await askInviter(former, {}, signal).catch(() => undefined)
-      // Release 0.10.0 does not say whether it is shared, and takes no code.
+      // Release 0.10.0 does not report whether it is shared, and does not accept a code.
       if (found?.isShared !== false) return
       const address = addressNear(new URL(found.endpoints[0] ?? '').hostname)
       const goesOnWith = await invitations.codeFor(terminalId, { address, keepsData: false })

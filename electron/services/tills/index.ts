@@ -12,7 +12,7 @@ import { restartStops } from './updates/restart-stops'
 export type { InvitationService } from './invitations'
 export { addressNear, ownAddresses } from './invitations/own-addresses'
 
-/** `access/` also works while the cluster keeps the till out, so the application opens it before any capability. */
+/** `access/` must work even when the cluster rejects the till, so the application opens it before any capability. */
 export const tillsCapability = capability({
   async start(terminal: Terminal & { computer: Computer }) {
     const { dataDir, version, home, share, stepDown, status, restart } = terminal.computer

@@ -8,10 +8,10 @@ import { type AreaState, type EventInventory, type ReplicaState, stateOf } from 
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 
-/** No real till has this number, so a training's order numbers and tickets name nothing in the real venue. */
+/** No real till has this number, so training order numbers and tickets never match anything in the real venue. */
 export const trainingTill = 'T00'
 
-/** A day's performances are always copied, and later ones until there are this many, to exchange into. */
+/** A full day's performances are always copied. Later ones are added up to this number, so that exchanges can be practised. */
 const performancesAtLeast = 6
 const dayMs = 86_400_000
 
@@ -39,8 +39,8 @@ export function performancesToCopy({ inventories }: ReplicaState, nowMs: number)
 }
 
 /**
- * The keys of a training's cluster: the venue's settings and halls, and these performances with their taken places. It
- * has no order, customer, code, drawer or secret. The venue is only read.
+ * The keys for a training cluster: the venue's settings and halls, and these performances with their taken places.
+ * Orders, customers, codes, drawers and secrets are left out. The real venue is not modified.
  */
 export async function copyOfVenue(
   { connection, replica, clock, terminalId }: Uses<'connection' | 'replica' | 'clock' | 'terminalId'>,
@@ -63,7 +63,7 @@ export async function copyOfVenue(
     enrolledAt: now,
     folder: '',
     cardDevice: 'simulated',
-    // A printer in the network serves several tills in turn. One on a cable would mix their bytes.
+    // A network printer queues jobs from several tills. A directly attached one would interleave their bytes.
     ...(printer?.address.kind === 'network' && { printer }),
   })
   return [
@@ -71,7 +71,7 @@ export async function copyOfVenue(
     { key: config.level.key(), value: config.level.encode({ level: releaseFormatVersion }) },
     { key: terminal.key(trainingTill), value: till },
     ...asTheyAre.flat().map(({ key, value }) => ({ key, value })),
-    // The real tills finish a move or a cancellation, and the copy has no orders for either.
+    // Moves and cancellations are completed by the real tills, and the copy has no orders for them to act on.
     ...performances.map(({ move: _move, cancellation: _cancellation, ...event }) => ({
       key: keyspace.event.key(event.eventId),
       value: keyspace.event.encode(event),
@@ -83,7 +83,7 @@ export async function copyOfVenue(
   ]
 }
 
-/** A taken place without a word about who has it. */
+/** A claim with the owner's details removed. */
 function nameless(taken: Claim): string {
   if (taken.state === 'block')
     return claim.encode({ state: 'block', kind: taken.kind, reason: '', by: taken.by })
@@ -91,7 +91,7 @@ function nameless(taken: Claim): string {
   return claim.encode({ state: 'sale', orderId: 'real', sellerName: '', terminalId, ticketType, priceType })
 }
 
-/** What the performances in a copy have to sell. */
+/** What the copied performances have on sale. */
 export function offeredIn(state: ReplicaState, nowMs: number): TrainingEventFeatures {
   const inventories = [...state.inventories.values()].filter(
     inventory => typesOnSale(inventory, nowMs).length > 0,

@@ -8,7 +8,7 @@ interface StepEmitter<Step> {
   onDone(listener: (done: Step) => void): unknown
 }
 
-/** Judges whatever is done at a training's counter. @returns each trainee's sheet, by username */
+/** Assesses everything done at the training counter. @returns each trainee's sheet, by username */
 export function keepSheets(
   offered: readonly Exercise[],
   { selling, drawers }: { selling: StepEmitter<DoneStep>; drawers: StepEmitter<DrawerDone> },

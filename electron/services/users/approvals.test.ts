@@ -4,7 +4,7 @@ import { createApprovals } from './approvals'
 const ines = { username: 'ines', name: 'Ines Calder' }
 const step = { for: 'price-changed' as const, about: 'basket-1', operationId: 'step-1' }
 
-it('is a yes to one thing, for some minutes', () => {
+it('covers one action, for a few minutes', () => {
   let now = 0
   const approvals = createApprovals({ monotonic: () => now })
   const approval = approvals.grant(ines, 'price-changed', 'basket-1')
@@ -16,7 +16,7 @@ it('is a yes to one thing, for some minutes', () => {
   expect(approvals.whoApproved(approval, step)).toBeUndefined()
 })
 
-it('is used for one step, and for that again after a lost answer', () => {
+it('is used for one step, including its retry after a lost response', () => {
   const approvals = createApprovals({ monotonic: () => 0 })
   const approval = approvals.grant(ines, 'price-changed', 'basket-1')
   expect(approvals.whoApproved(approval, step)).toEqual(ines)

@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto'
 import type { StepName } from '#shared/users/approvals'
 import type { Clock } from '../../platform/clock'
 
-/** Long enough for a retry after a lost answer, too short to keep for the next customer. */
+/** Long enough for a retry after a lost response, but too short to keep for the next customer. */
 const approvalTtlMs = 5 * 60_000
 
 interface ApprovingUser {
   username: string
   name: string
-  /** The cashier herself, who works alone and has given this reason. */
+  /** The reason given by a cashier who works alone and approves their own step. */
   aloneBecause?: string
 }
 
@@ -21,14 +21,14 @@ interface GrantedApproval {
   operationId?: string
 }
 
-/** A supervisor's yes to one thing, given at somebody else's till. */
+/** Supervisor approvals, each for one action at another user's till. */
 export interface Approvals {
   /**
    * @param about the id of the order or basket that is approved
    * @returns the token that the page sends with its request
    */
   grant(by: ApprovingUser, to: StepName, about: string): string
-  /** Who approved this step, if anybody. An approval covers the first step that uses it, and that step's retries. */
+  /** Who approved this step, if anyone. An approval covers the first step that uses it, and that step's retries. */
   whoApproved(
     approval: string,
     step: { for: StepName; about: string; operationId: string },

@@ -3,7 +3,7 @@ import type { UserSummary } from '#shared/users/contract'
 import { mayCall } from '#shared/users/roles'
 import { type ReplicaState, settingOf } from '../../data/replica'
 
-/** The supervisors or the cashiers who have a PIN. A demo tells its PIN until it is changed. */
+/** The supervisors or cashiers who have a PIN. The demo reveals its PIN until it is changed. */
 export function withPins(
   staff: readonly UserSummary[],
   state: ReplicaState,

@@ -7,8 +7,8 @@ import type { Actor } from '../../terminal/audit-log'
 import { type RecordChange, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /**
- * The compare that `by` is still an active admin. Every change of another user's rights includes it, and nobody can
- * change their own rights. So one admin always remains, whatever two tills request at once.
+ * A compare that checks that `by` is still an active admin. Every change to another user's rights includes it, and users
+ * cannot change their own rights, so one admin always remains, even with concurrent requests from two tills.
  * @throws Refusal `ACCOUNT_DISABLED`, `FORBIDDEN`
  */
 export async function whileAdmin(connection: Connection, by: Actor): Promise<Compare> {
@@ -20,7 +20,7 @@ export async function whileAdmin(connection: Connection, by: Actor): Promise<Com
   return unchanged(key, kv.modRevision)
 }
 
-/** The compare that nobody works here yet. An import may have brought customers before the first admin. */
+/** A compare that checks that there are no staff yet. Customers may have been imported before the first admin exists. */
 export async function whileNoStaff(connection: Connection): Promise<Compare> {
   const key = keyspace.user.prefix()
   const isCustomer = ({ value }: KeyValue) => {
@@ -29,7 +29,7 @@ export async function whileNoStaff(connection: Connection): Promise<Compare> {
   }
   let revision = 0
   for await (const page of connection.pages(key)) {
-    // A key that exists has a higher revision than 0, so the compare fails.
+    // An existing key has a revision above 0, so the compare fails.
     revision = page.kvs.every(isCustomer) ? page.revision : 0
     if (revision === 0) break
   }
@@ -37,16 +37,16 @@ export async function whileNoStaff(connection: Connection): Promise<Compare> {
 }
 
 export interface UserEdit {
-  /** A retry with the same id is the same step. */
+  /** Idempotency key: a retry with the same id does not repeat the step. */
   operationId?: string | undefined
   username: string
   by: Actor
-  /** The edit is carried out only while `by` is an admin. */
+  /** The edit is applied only if `by` is still an admin. */
   asAdmin?: boolean
   change(user: User): RecordChange<User>
 }
 
-/** Edits what is stored of a person. @throws Refusal `NOT_FOUND`, and as `whileAdmin` and `editRecord` do */
+/** Edits a user's stored record. @throws Refusal `NOT_FOUND`, and those of `whileAdmin` and `editRecord` */
 export function editUser(
   options: EditOptions,
   { operationId, username, by, asAdmin, change }: UserEdit,

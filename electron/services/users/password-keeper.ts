@@ -2,13 +2,13 @@ import type { Clock } from '../../platform/clock'
 import { hashPassword, isQuickHash, passwordFits } from './passwords'
 import { createSignInPauses } from './sign-in-pauses'
 
-/** Hashes and checks passwords for another service, by the rules of the staff's sign-in. */
+/** Hashes and checks passwords for another service, using the same rules as staff sign-in. */
 export function createPasswordKeeper(clock: Clock) {
   const pauses = createSignInPauses(clock)
   return {
     hash: (password: string) => hashPassword(password),
     isQuickHash,
-    /** Slows down whoever guesses the password of `login`. @throws Refusal `SIGN_IN_PAUSED` */
+    /** Throttles attempts to guess the password of `login`. @throws Refusal `SIGN_IN_PAUSED` */
     async fits(login: string, passwordHash: string | undefined, password: string): Promise<boolean> {
       pauses.check(login)
       const fits = await passwordFits(passwordHash, password)

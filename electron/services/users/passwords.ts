@@ -1,12 +1,12 @@
 import { hash, verify } from '@node-rs/argon2'
 
 /**
- * argon2id with 19 MiB, two passes, one lane: OWASP's minimum for interactive sign-in ("Password Storage Cheat
- * Sheet"). About 30 ms on a till. The text holds its own parameters, so they can be raised later.
+ * argon2id with 19 MiB, two passes, one lane: OWASP's minimum for interactive sign-in ("Password Storage Cheat Sheet").
+ * About 30 ms on a till. Each hash includes its parameters, so they can be raised later.
  */
 const parameters = { memoryCost: 19_456, timeCost: 2, parallelism: 1 }
 
-/** @param salt 16 bytes, for generated data that must come out the same again; else a random one. */
+/** @param salt 16 bytes, for generated data that must be reproducible; random by default. */
 export function hashPassword(password: string, salt?: Uint8Array): Promise<string> {
   return hash(password.normalize('NFC'), { ...parameters, ...(salt && { salt }) })
 }

@@ -57,7 +57,7 @@ const guess = (pins: Pins, pin: string) =>
   )
 
 describe('a PIN', () => {
-  it('is its owner’s, or set by an admin, and a cashier’s approves nothing', async () => {
+  it('is set by its owner or an admin, and a cashier’s PIN cannot approve anything', async () => {
     await expect(here.check(asking, 'ines', '4711')).rejects.toMatchObject({ code: 'PIN_NOT_SET' })
     await here.set(ines, { username: 'ines', pin: '4711' })
     expect(await there.check(asking, 'ines', '4711')).toEqual({ username: 'ines', name: 'Ines Calder' })
@@ -71,7 +71,7 @@ describe('a PIN', () => {
     expect(await records()).toEqual(['pin-set', 'pin-set'])
   })
 
-  it('says that a missing or locked PIN is one’s own at a change of cashier', async () => {
+  it('reports a missing or locked PIN as the user’s own when switching cashier', async () => {
     const takeOver = () => here.check(asking, 'mira', '0000', 'takes-over').catch(error => error)
     expect(await takeOver()).toMatchObject({ code: 'PIN_NOT_SET', data: { isOwn: true } })
     await here.set(admin, { username: 'mira', pin: '2468' })
@@ -80,7 +80,7 @@ describe('a PIN', () => {
       expect(await takeOver()).toMatchObject({ code: 'PIN_LOCKED', data: { isOwn: true } })
   })
 
-  it('is locked by five wrong ones in a row, at whichever tills, until there is a new one', async () => {
+  it('is locked after five wrong attempts in a row at any tills, until a new one is set', async () => {
     await here.set(ines, { username: 'ines', pin: '4711' })
     expect(await guess(here, '0000')).toBe('PIN_WRONG')
     await expect(there.check(asking, 'ines', '1111')).rejects.toMatchObject({ data: { left: 3 } })
@@ -97,7 +97,7 @@ describe('a PIN', () => {
     expect(await guess(here, '9999')).toBe('fits')
   })
 
-  it('is looked at five times at most, however many guesses come at once', async () => {
+  it('is checked at most five times, however many guesses arrive concurrently', async () => {
     await here.set(ines, { username: 'ines', pin: '4711' })
     const guesses = Array.from({ length: 12 }, (_, n) => guess(n % 2 ? here : there, `000${n % 10}`))
     const told = await Promise.all(guesses)

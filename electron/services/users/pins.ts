@@ -8,12 +8,12 @@ import { type RecordChange, editRecord, found } from '../../terminal/edit-record
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 
-/** This many wrong tries in a row, at any terminals, lock a PIN until a new one is set. */
+/** After this many wrong attempts in a row, at any terminals, a PIN is locked until a new one is set. */
 export const wrongPinsAtMost = 5
 
 type Use = 'approves' | 'takes-over'
 
-/** The short numbers with which supervisors say yes at somebody else's till, and cashiers take a till over. */
+/** The PINs that supervisors use to approve steps at another user's till, and cashiers use to take over a till. */
 export interface Pins {
   /** Sets and unlocks a PIN: the user's own or, for an admin, that of any member of staff. */
   set(
@@ -21,8 +21,8 @@ export interface Pins {
     input: { operationId?: string | undefined; username: string; pin: string },
   ): Promise<void>
   /**
-   * Returns the PIN's owner if the PIN is right. `asking` is the user at the till.
-   * @throws Refusal `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`, or `FORBIDDEN` for somebody whose role has no such use
+   * Returns the PIN's owner if the PIN is correct. `asking` is the user at the till.
+   * @throws Refusal `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`, or `FORBIDDEN` if the owner's role does not allow this use
    */
   check(asking: Actor, username: string, pin: string, use?: Use): Promise<{ username: string; name: string }>
 }
@@ -39,13 +39,13 @@ export function createPins(options: { connection: Connection; auditLog: AuditLog
       },
     )
 
-  /** Counts a try before checking the PIN, so that at most five concurrent guesses from any tills are checked. */
+  /** Counts the attempt before checking the PIN, so that at most five concurrent guesses are checked across all tills. */
   const counted = (user: User, use: Use): RecordChange<User> => {
     if (!user.pinHash) throw new Refusal('PIN_NOT_SET', ownerOf(user, use))
     const wrong = user.wrongPins ?? 0
     if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', ownerOf(user, use))
     const value = { ...user, wrongPins: wrong + 1 }
-    // The try that may lock the PIN is audited, whether or not it succeeds.
+    // The attempt that may lock the PIN is audited, whether or not it succeeds.
     return value.wrongPins === wrongPinsAtMost
       ? { value, action: 'pin-last-try', detail: { wrong } }
       : { value, unrecorded: true }

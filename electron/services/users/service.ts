@@ -46,7 +46,7 @@ export interface UserService
     user: SessionUser,
     step: { operationId: string; present: string; password: string },
   ): Promise<void>
-  /** The first admin of a cluster nobody can sign in to. @throws Refusal `ALREADY_SET_UP` */
+  /** Creates the first admin in a cluster that has no staff yet. @throws Refusal `ALREADY_SET_UP` */
   setUp(user: Input<'session', 'setUp'>): Promise<{ token: string; user: SessionUser }>
 }
 
@@ -116,7 +116,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' 
     },
 
     async changePassword(token, { username }, { operationId, present, password }) {
-      // A retry after a lost answer: the password has already changed.
+      // A retry after a lost response: the password has already changed.
       if (await auditLog.wasAdministered(operationId)) return
       const found = await recognised(username, present)
       if (!found) throw new Refusal('PASSWORD_WRONG', {})
@@ -165,7 +165,7 @@ async function read({ connection }: Uses<'connection' | 'replica' | 'auditLog' |
   const key = keyspace.user.key(username)
   const kv = await connection.get(key).catch((error: unknown) => {
     if (!(error instanceof ClusterFailure) || error.kind !== 'unavailable') throw error
-    // An admin must be able to sign in to repair a broken cluster. Nothing can be written meanwhile.
+    // An admin must be able to sign in to repair a broken cluster. Nothing can be written while it is broken.
     return connection.getOld(key)
   })
   return kv && { user: keyspace.user.read(kv), revision: kv.modRevision }

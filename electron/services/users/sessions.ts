@@ -19,12 +19,12 @@ export interface UserSessions {
 interface UserSession {
   /** The replica's data about the user applies from this revision on. */
   since: number
-  /** Marks of the passwords for which the session is valid. */
+  /** Fingerprints of the passwords for which the session is valid. */
   passwords: Set<string>
   told: ReturnType<typeof toldState<SessionStatus>>
 }
 
-/** @param read a user's record as the cluster has it now */
+/** @param read reads a user's current record from the cluster */
 export function createSessions(
   replica: Replica,
   read: (username: string) => Promise<User | undefined>,
@@ -36,7 +36,7 @@ export function createSessions(
     sessions.delete(token)
   }
 
-  /** The replica has no customers. If the cluster does not answer, the next change looks again. */
+  /** The replica does not contain customers. If the cluster is unreachable, the check is retried on the next change. */
   const lookAtCustomer = (token: string, username: string, passwords: UserSession['passwords']) =>
     void read(username).then(
       now => {

@@ -10,7 +10,7 @@ const waitFor = (pauses: ReturnType<typeof createSignInPauses>, username: string
   }
 }
 
-it('lets five slips pass, then doubles the pause of that name alone, until it gets in', () => {
+it('allows five failures, then doubles the pause for that username only, until it signs in', () => {
   let now = 0
   const pauses = createSignInPauses({ monotonic: () => now })
   const fail = () => pauses.failed('mira')

@@ -6,7 +6,7 @@ const freeTries = 5
 const firstPauseMs = 5_000
 const longestPauseMs = 300_000
 
-/** Slows down whoever guesses passwords, per username, without locking anybody out for good. */
+/** Throttles password guessing per username, without locking anyone out permanently. */
 export function createSignInPauses(clock: Pick<Clock, 'monotonic'>) {
   const failures = new Map<string, { count: number; until: number }>()
   return {

@@ -10,9 +10,9 @@ import { editUser } from './edit-user'
 import { hashPassword } from './passwords'
 
 /**
- * An admin changes the name, the rights or the password of somebody who works here.
- * @throws Refusal `OWN_ACCOUNT` for one's own rights and password, `NOT_FOUND`, `EDITED_MEANWHILE`, `ACCOUNT_DISABLED`,
- * `FORBIDDEN`
+ * Lets an admin change a staff member's name, rights or password.
+ * @throws Refusal `OWN_ACCOUNT` for the admin's own rights and password, `NOT_FOUND`, `EDITED_MEANWHILE`,
+ * `ACCOUNT_DISABLED`, `FORBIDDEN`
  */
 export async function changeStaff(
   options: { connection: Connection; auditLog: AuditLog },
@@ -45,7 +45,7 @@ export async function changeStaff(
   return { username, name, email, role, state }
 }
 
-/** @throws Refusal `NOT_FOUND` for a customer, who does not work here */
+/** @throws Refusal `NOT_FOUND` if the user is a customer rather than staff */
 function recordOf({ username, name, role, state }: User): StaffRecord {
   if (role === 'customer') throw new Refusal('NOT_FOUND', { what: 'user', id: username })
   return { name, role, state }

@@ -12,7 +12,7 @@ const { enter, refund, rows, served } = soldOutNight(started => {
   till = started
 })
 
-it('lets somebody wait no longer who has bought enough places in another way', async () => {
+it('ends the wait of a customer who has bought enough places elsewhere', async () => {
   await refund('floor', [0])
   const [ada, ben] = [
     await enter('Ada', { ticketType: smallVenue.hall.ticketType }),
@@ -45,12 +45,12 @@ it('offers the place to the next in line when an offer was paid and then voided'
   await till.selling.void(till.seller, { orderId, operationId: newId() })
   await till.caughtUp()
   const order = await readOrder(till.connection, orderId)
-  // The till's own call runs in the background, and may have been faster.
+  // The till's own call runs in the background, and may have finished first.
   await noteBought(till, { order }).catch(() => {})
   expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
 })
 
-it('ends the offer of a guest who buys other places, also a missed one, but not one that she has accepted', async () => {
+it('ends an open or missed offer when its customer buys other places, but not an accepted one', async () => {
   await refund('floor', [0, 1, 2])
   const ticketType = smallVenue.hall.ticketType
   const [ada, ben, cy] = [
@@ -74,7 +74,7 @@ it('ends the offer of a guest who buys other places, also a missed one, but not 
     .toEqual(['Ada bought', 'Ben bought', 'Cy coming', 'Di to-call', 'Ed to-call'])
 })
 
-it('knows a telephone sale’s guest by name and number together', async () => {
+it('matches a telephone sale’s customer by both name and number', async () => {
   await refund('floor', [0])
   for (const name of ['Ada Penn', 'Ben Penn']) await enter(name, { ticketType: smallVenue.hall.ticketType })
   const sale = newSale()

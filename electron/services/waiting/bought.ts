@@ -9,8 +9,8 @@ import { editEntry } from './edit-list'
 import { countOf, endOffer, isLapsed, offerOf, type WaitingListDependencies, refused, waitingAgain } from './parts'
 
 /**
- * Somebody who buys the places that they wait for in another way, such as house seats, waits no longer, unless that sale is voided.
- * An offer that they have not accepted goes to the next in line.
+ * A customer who gets the places they are waiting for in another way, such as from house seats, stops waiting unless that
+ * sale is voided. Any offer they have not accepted goes to the next in line.
  */
 export async function noteBought(parts: WaitingListDependencies, { order }: DoneStep): Promise<void> {
   if (!order.buyer && !order.customerPhone) return
@@ -29,17 +29,17 @@ export async function noteBought(parts: WaitingListDependencies, { order }: Done
     const isUnanswered =
       offer?.status === 'reserved' && entry.call !== 'coming' && offer.payments.length === 0
     if (!isEnough || (offer && !isUnanswered && !isLapsed(entry, offer))) continue
-    // If the till stops between these steps, the offer runs out like any reservation.
+    // If the till stops between these steps, the offer expires like any reservation.
     await moveOn(parts, order, entry, order.orderId)
     if (offer && isUnanswered)
       await endOffer(parts, { username: order.seller, name: order.sellerName }, offer)
   }
 }
 
-/** The list reserves in its till's name. Whoever gives such places back has had their turn. */
+/** Offers are reserved in the till's name. A customer who returns such places has had their turn. */
 const isOffer = (order: Order) => order.seller === order.terminalId && beganUnpaid(order)
 
-/** Gives a wish another order, or none, unless it has got one meanwhile. */
+/** Sets or clears an entry's order, unless it has been given one concurrently. */
 const moveOn = (parts: WaitingListDependencies, { seller }: Order, seen: WaitingListEntry, orderId: string | undefined) =>
   editEntry(parts, { username: seller }, { eventId: seen.eventId, username: seen.username }, async entry => {
     if (!entry || entry.orderId !== seen.orderId) throw refused('changed')
@@ -50,7 +50,7 @@ const moveOn = (parts: WaitingListDependencies, { seller }: Order, seen: Waiting
     }
   })
 
-/** An order without a customer's record is that of whoever has its name and its telephone number. */
+/** An order without a customer record is matched by name and telephone number. */
 async function ofItsGuest({ customers }: WaitingListDependencies, order: Order, entries: readonly WaitingListEntry[]) {
   const { buyer, customerName = '', customerPhone = '' } = order
   if (buyer || entries.length === 0) return entries.filter(({ username }) => username === buyer)

@@ -4,7 +4,7 @@ import { waitingListAt } from '../selling'
 import { editEntry } from './edit-list'
 import { hasOpenOffer, type WaitingListDependencies, refused } from './parts'
 
-/** A wish stays with its record when that is merged. So a person may have two, of which the later one is spare. */
+/** An entry stays with its customer record after a merge, so one person may have two. The later one is redundant. */
 async function spareEntries(parts: WaitingListDependencies, eventId: string): Promise<WaitingListEntry[]> {
   const entries = waitingListAt(parts.replica.state, eventId)
   const people = await parts.customers.named(entries.map(({ username }) => username))
@@ -19,7 +19,7 @@ async function spareEntries(parts: WaitingListDependencies, eventId: string): Pr
   return spare
 }
 
-/** Leaves each person one turn on an event's list. An offer that was made stays. */
+/** Leaves each person with one entry on an event's list. Existing offers are kept. */
 export async function dropSpareEntries(parts: WaitingListDependencies, eventId: string): Promise<void> {
   for (const spare of await spareEntries(parts, eventId))
     await editEntry(parts, { username: parts.terminalId }, spare, async entry => {

@@ -15,9 +15,9 @@ interface ListStep {
 }
 
 /**
- * Changes an event's list, once. The transaction compares and rewrites the ticket types. So edits follow each other, and
- * no hold, sale or offer succeeds that was planned without this one.
- * @param plan is called again when another till was faster. The replica then has all earlier edits.
+ * Changes an event's list, exactly once. The transaction compares and rewrites the ticket types, which serialises edits
+ * and fails any hold, sale or offer that was planned before this edit.
+ * @param plan called again if another till wins the race, by which time the replica has all earlier edits
  */
 export async function editList(
   { connection, replica, auditLog }: WaitingListDependencies,
@@ -44,7 +44,7 @@ export async function editList(
 
 export type WaitingListStep = ListStep & { username: string }
 
-/** `editList` for one customer's wish. A change without a `wish` removes it. */
+/** `editList` for one customer's entry. A change without a `wish` removes the entry. */
 export const editEntry = (
   parts: WaitingListDependencies,
   by: Actor,

@@ -8,7 +8,7 @@ const { night, inMinutes, enter, refund, walkIn, rows, served } = soldOutNight(s
   till = started
 })
 
-it('keeps the places of a late guest who is coming until the foyer needs them', async () => {
+it('keeps a latecomer’s places until people in the foyer need them', async () => {
   const ada = await enter('Ada')
   const ben = await enter('Ben')
   await enter('Cleo', { count: 4, isHere: true })
@@ -26,7 +26,7 @@ it('keeps the places of a late guest who is coming until the foyer needs them', 
   expect((await readFigures(till)).lists).toMatchObject([{ toCall: 0, toCallOut: 1 }])
 })
 
-it('releases no more late guests than the foyer needs, and gives one who rings five more minutes', async () => {
+it('releases only as many late reservations as the foyer needs, and gives a customer who phones five more minutes', async () => {
   const late = [await enter('Ada', { count: 2 }), await enter('Ben', { count: 4 }), await enter('Cy')]
   await refund('floor', [0, 1, 2, 3, 4, 5, 6])
   await served()
@@ -40,7 +40,7 @@ it('releases no more late guests than the foyer needs, and gives one who rings f
   expect(await served()).toEqual(['Ada coming', 'Ben lapsed', 'Cy coming', 'Di to-call'])
 })
 
-it('keeps the places of a guest who has come with an offer until the start', async () => {
+it('keeps an offer until the start if its customer has arrived', async () => {
   const ada = await enter('Ada')
   await enter('Ben', { isHere: true })
   await refund('hall', [3])
@@ -50,7 +50,7 @@ it('keeps the places of a guest who has come with an offer until the start', asy
   expect(await served()).toEqual(['Ada coming', 'Ben waiting'])
 })
 
-it('gives the foyer the places of a guest who has come and left again', async () => {
+it('gives the foyer the places of a customer who arrived and then left', async () => {
   const ada = await enter('Ada')
   await enter('Ben', { isHere: true })
   await refund('hall', [3])
@@ -63,7 +63,7 @@ it('gives the foyer the places of a guest who has come and left again', async ()
   expect((await readFigures(till)).lists).toMatchObject([{ missedInFoyer: 1 }])
 })
 
-it('ends offers by the doors, and then serves only the foyer', async () => {
+it('ends offers when the doors open, and then serves only the foyer', async () => {
   const ada = await enter('Ada')
   await enter('Ben')
   await enter('Cleo', { isHere: true })

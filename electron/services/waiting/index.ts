@@ -26,7 +26,7 @@ export const waitingCapability = capability({
   routes: (terminal): Routes<'waiting'> => ({
     waiting: {
       ...terminal.waiting,
-      // A till of 0.10.0 would sell past the list.
+      // A till on 0.10.0 would ignore the waiting list when selling.
       enter: onceSwitchedOn(terminal.settings, terminal.waiting.enter),
       figures: (_, signal) => following(terminal, () => readFigures(terminal), signal),
       list: ({ eventId }, signal) => following(terminal, () => readList(terminal, eventId), signal),
@@ -34,7 +34,7 @@ export const waitingCapability = capability({
   }),
 })
 
-/** A training has waiting lists, but no email, no web shop and no kiosk. */
+/** Training mode has waiting lists, but no email, web shop or kiosk. */
 export const waitingFromOutsideCapability = capability({
   start(terminal: Terminal & WaitingListDependencies & { mail: MailService; onHostedDone: OnHostedDone }) {
     terminal.mail.addWriter(offerWriter(terminal))
@@ -48,7 +48,7 @@ const noteBuyers = (parts: WaitingListDependencies) => (done: DoneStep) =>
     parts.log.info({ 'event.action': 'wish-not-met', err }, 'a buyer remains on a waiting list'),
   )
 
-/** A supervisor's yes is for one sale. */
+/** Supervisor approval covers one sale only. */
 function endBypassAfter(
   { replica, terminalId, log }: WaitingListDependencies,
   waiting: WaitingListService,

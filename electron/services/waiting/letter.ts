@@ -9,10 +9,10 @@ import { readOrder } from '../orders'
 
 export const offerMail = mailKind('offer', z.looseObject({ orderId: id }))
 
-/** The message stands under its order, which has only one of this kind. */
+/** The message is stored under its order, which has only one of this kind. */
 export const offerMailId = 'offer'
 
-/** Writes nothing about an offer that has ended meanwhile. */
+/** Writes no email if the offer has since ended. */
 export const offerWriter = (sources: Uses<'connection' | 'replica' | 'clock'>): MailTemplate =>
   offerMail.writer(async ({ orderId }, reader) => {
     const order = await readOrder(sources.connection, orderId)

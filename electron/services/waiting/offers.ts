@@ -16,12 +16,15 @@ import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
 import { listedEvents, offerMinutesOf, type WaitingListDependencies, venueTimeNow } from './parts'
 
-/** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
+/**
+ * Makes the offers that are due and ends expired ones. Every till does this, and the transactions ensure that only one
+ * succeeds.
+ */
 export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
   const { replica } = parts
-  /** The lists in which nobody stands twice, since a customer last changed. */
+  /** The lists known to have no duplicate entries since the last change to a customer. */
   let checked = new Set<string>()
-  /** By event, the start that its offers were last compared with. */
+  /** For each event, the start time that its offers were last checked against. */
   const starts = new Map<string, string>()
   async function serve(eventId: string, signal: AbortSignal): Promise<void> {
     const before = checked
@@ -49,14 +52,14 @@ export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
     onClose: replica.onChange(({ anew, kinds, events }) => {
       if (anew || kinds.has(keyspace.user.name)) checked = new Set()
       if (events.size > 0 && listedEvents(replica.state).some(eventId => events.has(eventId)))
-        // Tills that all looked at once would all try the same offer.
+        // Add jitter, or all tills would attempt the same offer concurrently.
         offering.soon(20 + Math.random() * 200)
     }),
   })
   return offering
 }
 
-/** Reserves places for the first in line whose wish fits. @returns whether it did */
+/** Reserves places for the first entry in line that can be satisfied. @returns whether it made an offer */
 async function offerNext(parts: WaitingListDependencies, eventId: string): Promise<boolean> {
   const { connection, replica, customers, selling, clock, terminalId } = parts
   const { state } = replica
@@ -65,7 +68,7 @@ async function offerNext(parts: WaitingListDependencies, eventId: string): Promi
   const [due] = bypassAt(state, eventId, nowMs) ? [] : dueAt(state, eventId, nowMs)
   if (!event || !due) return false
   const { entry, tickets } = due
-  // Before anything is awaited: the revisions of the ticket types vouch for the list as it was just read.
+  // Do this before any await, so that the ticket type revisions match the list as it was just read.
   const choice = choose(state, tickets, { nowMs, taken: [], already: [], random: Math.random })
   const kv = await connection.get(keyspace.wish.key(entry.username, eventId))
   if (!kv || !isDeepStrictEqual(keyspace.wish.edit(kv), entry)) return false
@@ -102,7 +105,10 @@ async function offerNext(parts: WaitingListDependencies, eventId: string): Promi
   return revision !== undefined
 }
 
-/** An offer ends on time unless it was accepted. Any other overdue reservation stays until a wish or a sale needs its places. */
+/**
+ * An offer expires on time unless it was accepted. Any other overdue reservation is kept until an entry or a sale needs
+ * its places.
+ */
 async function releaseOverdue(parts: WaitingListDependencies, eventId: string): Promise<void> {
   const { replica, selling, terminalId } = parts
   const overdue = (await selling.overdue.noShows()).filter(({ lines }) =>
@@ -122,11 +128,11 @@ async function releaseOverdue(parts: WaitingListDependencies, eventId: string): 
       nowMs,
       orders.flatMap(({ lines }) => lines).filter(line => !wouldStayHeld(state, line, nowMs)),
     )[0]?.entry
-  // Places that are free, or about to be, are dealt out first.
+  // Places that are available, or about to be, are allocated first.
   const next =
     lapsed.length > 0 || isHoldGoing(state, eventId, nowMs) || nextWith([]) ? undefined : nextWith(overdue)
   const candidates = next ? overdue : []
-  // Each reservation is spared if the wish fits without it, beginning with the one that ran out last.
+  // Spare each reservation if the entry can be satisfied without it, starting with the most recently expired.
   const needed = candidates.reduceRight((kept, order) => {
     const others = kept.filter(one => one !== order)
     return nextWith(others) === next ? others : kept
@@ -141,7 +147,10 @@ async function releaseOverdue(parts: WaitingListDependencies, eventId: string): 
     await selling.overdue.release({ username: terminalId, name: terminalId }, order)
 }
 
-/** Lets the list say whose places an offer has. It is written first, because any till may make the offer afterwards. */
+/**
+ * Records which reservations supply an offer's places, so that the list can show them. This is written first, because any
+ * till may make the offer afterwards.
+ */
 async function noteNeeded(
   { connection }: WaitingListDependencies,
   { username, eventId }: WaitingListEntry,
@@ -155,7 +164,7 @@ async function noteNeeded(
   await connection.txn({ compare: [unchanged(kv.key, kv.modRevision)], success })
 }
 
-/** Removes the lists of performances that are over or deleted, and each bypass whose time is up. */
+/** Removes expired bypasses, and the lists of past or deleted performances. */
 async function forgetEnded({ connection, replica: { state }, clock }: WaitingListDependencies): Promise<void> {
   const nowMs = slowestClockMs(state.presences, clock.now())
   const isOver = (eventId: string) => {

@@ -25,7 +25,7 @@ export const venueTimeNow = ({ replica, clock }: WaitingListDependencies) => ven
 export const offerMinutesOf = (state: ReplicaState): number =>
   settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes
 
-/** The ids of the events that have a list to serve. A cancelled event keeps its list only so that its people are told. */
+/** The ids of the events with an active list. A cancelled event keeps its list only so that those waiting can be notified. */
 export const listedEvents = (state: ReplicaState): string[] =>
   [...new Set([...keptOf(state, keyspace.wish).values()].map(({ eventId }) => eventId))].filter(
     eventId => state.inventories.get(eventId)?.event?.value.status !== 'cancelled',
@@ -34,11 +34,11 @@ export const listedEvents = (state: ReplicaState): string[] =>
 export const offerOf = async ({ connection }: WaitingListDependencies, entry: WaitingListEntry | undefined) =>
   entry?.orderId ? (await readOrders(connection, [entry.orderId]))[0]?.order : undefined
 
-/** How many places a guest wants. A change to the offer's reservation goes before what was entered. */
+/** How many places a customer wants. A change to the offer's reservation overrides the original request. */
 export const countOf = ({ eventId, count }: WaitingListEntry, offer: Order | undefined): number =>
   Math.min(offer?.lines.filter(line => line.eventId === eventId).length || count, placesAtMost)
 
-/** Whether the order that met a wish leaves its guest without a place: it was released, or its tickets went back. */
+/** Whether the order that satisfied an entry has left the customer without a place, because it was released or refunded. */
 export const isLapsed = ({ eventId }: WaitingListEntry, order: Order): boolean =>
   order.status === 'released' || !keptLines(order).some(line => line.eventId === eventId)
 
@@ -53,7 +53,7 @@ export const endOffer = ({ selling }: WaitingListDependencies, by: Pick<Approved
     { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' },
   )
 
-/** Takes from a wish all that its last offer has left. */
+/** Clears the fields that an entry's last offer set. */
 export const waitingAgain = {
   orderId: undefined,
   needed: undefined,

@@ -24,7 +24,7 @@ import {
 
 type WaitingListOperator = Pick<Approved, 'username' | 'name'>
 
-/** What the staff do with a list. */
+/** The waiting-list operations available to staff. */
 export interface WaitingListService
   extends Service<'waiting', 'enter' | 'amend' | 'remove' | 'endBypass' | 'setOfferTime'>,
     Service<'waiting', 'setHere' | 'noteCall' | 'passOn', WaitingListOperator>,
@@ -66,7 +66,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
     return offer && isLapsed(entry, offer) ? { ...waitingAgain, count: countOf(entry, offer) } : {}
   }
 
-  /** A wish stays with its record when that is merged into another. */
+  /** An entry stays with its customer record when that record is merged into another. */
   async function entriesOfDoubles({ username, eventId }: WaitingListStep): Promise<WaitingListEntry[]> {
     const kv = await connection.get(keyspace.user.key(username))
     const user = kv && keyspace.user.read(kv)
@@ -116,7 +116,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
     await change(by, step, async now => (now.orderId === orderId ? { call: step.outcome, offeredUntil } : {}))
   }
 
-  /** Whoever leaves the foyer loses the time that coming had given them. */
+  /** A customer who leaves the foyer loses the extension they were given on arrival. */
   async function endAsAccepted(
     by: WaitingListOperator,
     { eventId, operationId }: WaitingListStep & { operationId: string },

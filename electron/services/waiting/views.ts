@@ -42,7 +42,7 @@ function lapseOf(
   return { at: step.at, why: hasRunOut || call === 'no-answer' ? (call ?? unanswered) : 'declined' }
 }
 
-/** An event's wishes, each with what has come of it, and with its reservation while that is open. */
+/** An event's entries, each with its status and any open reservation. */
 async function statusesAt({ connection, replica }: WaitingListDependencies, eventId: string) {
   const entries = waitingListAt(replica.state, eventId)
   const keysOf = ({ orderId }: WaitingListEntry) =>
@@ -147,7 +147,7 @@ const shownKinds = [keyspace.wish, keyspace.bypass, keyspace.user, keyspace.conf
   ({ name }) => name,
 )
 
-/** Yields a view now, and after each change that may concern a list. */
+/** Yields a view immediately, and again after each change that may affect a list. */
 export async function* following<View>(
   { replica }: WaitingListDependencies,
   read: () => Promise<View>,

@@ -22,7 +22,7 @@ const { venue, night, clock, inMinutes, start, enter, refund, walkIn, rows, serv
   },
 )
 
-it('gives thirty returns to thirty people in their order, and none to a walk-in, while three tills offer', async () => {
+it('gives thirty returns to thirty people in order, and none to a walk-up, while three tills make offers', async () => {
   for (let n = 0; n < 31; n++) await enter(`Guest ${n}`)
   await Promise.all(['T02', 'T03', 'T04'].map(id => venue.start(id, { clock })))
   for (let slot = 0; slot < 30; slot++) {
@@ -39,7 +39,7 @@ it('gives thirty returns to thirty people in their order, and none to a walk-in,
   expect(await venue.all('order:')).toHaveLength(32)
 })
 
-it('sells what fits no wish, and lets a party that was passed over keep its turn', async () => {
+it('sells places that suit no entry, and lets a skipped party keep its position', async () => {
   await enter('Pair', { count: 2, ticketType: 'hall' })
   await enter('Wheelchair', { hasWheelchair: true })
   await refund('hall', [0, 5, 9])
@@ -57,7 +57,7 @@ it('sells what fits no wish, and lets a party that was passed over keep its turn
   expect(await served()).toEqual(['Pair to-call', 'Wheelchair waiting', 'Apart to-call', 'Single waiting'])
 })
 
-it('keeps the time of an unanswered offer when the night is postponed', async () => {
+it('keeps the deadline of an unanswered offer when the performance is postponed', async () => {
   night.nowMs = night.startMs - 180 * minuteMs
   await enter('Ada')
   await refund('hall', [3])
@@ -68,7 +68,7 @@ it('keeps the time of an unanswered offer when the night is postponed', async ()
   expect(await rows()).toEqual(before)
 })
 
-it('ends an offer by the doors of an earlier start, and its order names that start', async () => {
+it('ends an offer by the new door time when the start is brought forward, and updates its order’s start', async () => {
   night.nowMs = night.startMs - 180 * minuteMs
   await enter('Ada')
   await refund('hall', [3])
@@ -83,7 +83,7 @@ it('ends an offer by the doors of an earlier start, and its order names that sta
   })
 })
 
-it('changes a wish in its turn, but not under an open offer', async () => {
+it('amends an entry without losing its position, but not while it has an open offer', async () => {
   const ada = await enter('Ada', { count: 4 })
   await enter('Ben')
   const amend = (count: number) =>
@@ -95,7 +95,7 @@ it('changes a wish in its turn, but not under an open offer', async () => {
   await refusedWith('WAITING_REFUSED', amend(2))
 })
 
-it('stops a hold that was planned before the wish, or before the seat came back', async () => {
+it('rejects a hold that was planned before the entry was added, or before the seat was returned', async () => {
   const south = await start('T02')
   await refund('hall', [3])
   night.meanwhile = () => enter('Ada', {}, south)
@@ -105,7 +105,7 @@ it('stops a hold that was planned before the wish, or before the seat came back'
   expect(await walkIn(seats(7))).toBe('SEAT_TAKEN')
 })
 
-it('makes no second offer from a plan that another till has carried out and ended', async () => {
+it('makes no second offer from a plan that another till has already applied and ended', async () => {
   const south = await start('T02')
   const ada = await enter('Ada')
   await refund('hall', [3])
@@ -113,7 +113,7 @@ it('makes no second offer from a plan that another till has carried out and ende
   expect(await served()).toEqual(['Ada lapsed'])
 })
 
-it('goes on to the next when the first in line does not answer, and at last back on sale', async () => {
+it('moves to the next in line when the first does not respond, and finally puts the seat back on sale', async () => {
   const ada = await enter('Ada')
   await enter('Ben')
   await till.waiting.setOfferTime(till.seller, { minutes: 30 })
@@ -124,7 +124,7 @@ it('goes on to the next when the first in line does not answer, and at last back
   night.nowMs += 29 * minuteMs
   expect(await served()).toEqual(['Ada no-answer', 'Ben waiting'])
   night.nowMs += minuteMs
-  // The walk-in's till releases the overdue offer, and still does not get its seat.
+  // The walk-up's till releases the overdue offer, but still cannot have the seat.
   expect(await walkIn(seats(3))).toBe('SEAT_TAKEN')
   expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
   night.nowMs += 30 * minuteMs
@@ -151,7 +151,7 @@ it('keeps an accepted offer until shortly before the start, to be collected like
   expect(await served()).toEqual(['Ada to-call'])
 })
 
-it('shows and offers fewer places after the guest has given up a part of the offer', async () => {
+it('shows and offers fewer places after the customer gives up part of the offer', async () => {
   const ada = await enter('Ada', { count: 2 })
   await refund('hall', [3, 4])
   await served()
@@ -165,7 +165,7 @@ it('shows and offers fewer places after the guest has given up a part of the off
   expect((await rows())[0]?.offer?.places).toHaveLength(1)
 })
 
-it('lets one till make one sale past the list with a supervisor’s yes, for five minutes', async () => {
+it('lets one till bypass the list for one sale within five minutes, with supervisor approval', async () => {
   const south = await start('T02')
   const ada = await enter('Ada')
   await enter('Ben')
@@ -187,7 +187,7 @@ it('lets one till make one sale past the list with a supervisor’s yes, for fiv
   expect(await venue.all('bypass:')).toEqual([])
 })
 
-it('offers what an exchange, a basket and an overdue reservation give back, and releases no more', async () => {
+it('offers places freed by an exchange, a basket or an overdue reservation, and releases no more than needed', async () => {
   await refund('hall', [0, 3, 6, 9])
   await buyingAt(till).reserve(0, { customerName: 'Late' })
   await buyingAt(till).reserve(3, { customerName: 'Later' })
@@ -210,7 +210,7 @@ it('offers what an exchange, a basket and an overdue reservation give back, and 
   ])
 })
 
-it('leaves a house seat to the venue, also when its reservation is overdue', async () => {
+it('does not offer a house seat, even when its reservation is overdue', async () => {
   const { selling, seller } = till
   await refund('hall', [3])
   const ranges = [{ areaId: 'hall', first: 3, last: 3 }]
@@ -232,7 +232,7 @@ it('leaves a house seat to the venue, also when its reservation is overdue', asy
   expect(await served()).toEqual(['Ada waiting'])
 })
 
-it('takes an overdue reservation of house seats once their hold is over, and no second one', async () => {
+it('takes one overdue reservation of house seats once their hold has expired, but not a second', async () => {
   const { selling, seller } = till
   await refund('hall', [3, 5])
   const ranges = [{ areaId: 'hall', first: 3, last: 3 }]
@@ -250,7 +250,7 @@ it('takes an overdue reservation of house seats once their hold is over, and no 
   expect(await selling.overdue.list()).toMatchObject([{ orderId: later.orderId }])
 })
 
-it('queues one email with the offer, and asks for a call until it has gone out', async () => {
+it('queues one email with the offer, and prompts for a call until it has been sent', async () => {
   const { mail } = keyspace.config
   const server = mail.encode({ host: 'localhost', port: 25, encryption: 'none', sender: 'box@example.org' })
   await venue.keys.txn({ compare: [], success: [put(mail.key(), server)] })
@@ -275,7 +275,7 @@ it('queues one email with the offer, and asks for a call until it has gone out',
   expect(await write()).toBeUndefined()
 })
 
-it('takes a repeated step once, and refuses a second wish, a hopeless one, and somebody out of reach', async () => {
+it('applies a repeated step once, and refuses a duplicate entry, an impossible one, and a customer who cannot be contacted', async () => {
   const operationId = newId()
   const username = await enter('Ada', { operationId })
   await enter('Ada', { username, operationId })
@@ -287,7 +287,7 @@ it('takes a repeated step once, and refuses a second wish, a hopeless one, and s
   expect(await served()).toEqual(['Ada waiting'])
 })
 
-it('exports and erases a wish with its customer, and keeps a cancelled night’s list for the telephone', async () => {
+it('exports and erases an entry with its customer, and keeps a cancelled performance’s list for phoning customers', async () => {
   const username = await enter('Ada')
   await enter('Ben')
   expect((await till.customers.exportOf(till.seller, { username })).others).toMatchObject([{ kind: 'wish' }])
@@ -304,7 +304,7 @@ it('exports and erases a wish with its customer, and keeps a cancelled night’s
   expect(await served()).toEqual([])
 })
 
-it('keeps the earlier wish of two merged records, and makes one offer, in the list’s name', async () => {
+it('keeps the earlier entry of two merged records, and makes one offer on behalf of the list', async () => {
   const username = await enter('A. Byrne')
   await enter('Cy')
   const into = await enter('Ada Byrne')
@@ -315,7 +315,7 @@ it('keeps the earlier wish of two merged records, and makes one offer, in the li
   expect(offer.sellerName).toBe('Waiting list')
 })
 
-it('keeps the wish that has an offer when its record is merged with one further ahead', async () => {
+it('keeps the entry that has an offer when its record is merged with one higher up the list', async () => {
   const into = await enter('Ada Byrne', { count: 4 })
   const username = await enter('A. Byrne')
   await refund('floor', [0])

@@ -12,8 +12,8 @@ const order = [
 
 const text = (txns: unknown) => JSON.stringify(txns)
 
-describe('the transactions of an order made again', () => {
-  it('are for other slots and for one other order, and the same in everything else', () => {
+describe('a copy of an order’s transactions', () => {
+  it('uses different slots and a different order, but is otherwise identical', () => {
     const copy = text(again(order, 3))
     const [fresh] = copy.match(/(?<=order:)[^"]+/) ?? []
     expect(fresh).toMatch(/^[0-9a-f-]{36}$/)
@@ -23,7 +23,7 @@ describe('the transactions of an order made again', () => {
     )
   })
 
-  it('are never those of a copy made before', () => {
+  it('never repeats an earlier copy', () => {
     const [one, other] = [text(again(order, 1)), text(again(order, 2))]
     expect(one).toHaveLength(other.length)
     expect(one).not.toBe(other)

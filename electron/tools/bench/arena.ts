@@ -56,7 +56,7 @@ export async function openArena(connection: Connection, eventId: string, capacit
 /** The key whose revision every sale in the arena compares. */
 export const ticketTypeKey = (eventId: string) => keyspace.ticketType.key(eventId, type)
 
-/** What an order asks for: any places of the arena. */
+/** An order's request: any places in the arena. */
 export const wanted = (eventId: string): PlaceSelection[] => [
   { pick: 'any', eventId, count: ticketsPerOrder, ticketType: type, priceType: 'adult' },
 ]

@@ -7,7 +7,7 @@ export interface PreparedTransaction {
   request: ITxnRequest
   /** The revision compares. Their revisions differ in this client's namespace. */
   revisions: { compare: ICompare; key: string }[]
-  /** The keys among them that the transaction writes. */
+  /** The compared keys that the transaction also writes. */
   moved: string[]
 }
 
@@ -18,14 +18,14 @@ export interface PreparedTransaction {
 export const bareEtcd = (endpoint: string) =>
   new Etcd3({ hosts: endpoint, grpcOptions: { 'grpc.use_local_subchannel_pool': 1 } })
 
-/** The same requests as a terminal's, with nothing of the application around them. */
+/** Sends the same requests as a terminal, without any application code. */
 export interface BareClient {
   prepare(txn: Txn): PreparedTransaction
   /** Stores the revision of a key that this client did not write. */
   learn(key: string, modRevision: number): void
   /** @throws Error when etcd refuses the transaction. */
   send(prepared: PreparedTransaction): Promise<void>
-  /** Watches the namespace and does nothing with it. */
+  /** Watches the namespace and ignores the events. */
   watch(): Promise<void>
   close(): void
 }

@@ -11,8 +11,8 @@ const withSourceFolders: Plugin = {
 }
 
 /**
- * Bundles a process of a bench or a campaign like the application. When run from source, the loader names every closure that a sale
- * creates, a cost that the application never pays.
+ * Bundles a bench or chaos test process in the same way as the application. When run from source, the loader names every
+ * closure that a sale creates, a cost that the application never pays.
  * @returns the bundle's path
  */
 export async function bundled(

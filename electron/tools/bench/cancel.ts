@@ -6,12 +6,12 @@ import { startTerminal } from '../testing/terminal'
 import { openSmallVenue, smallVenue } from '../testing/venue'
 import { nodesOf } from './flags'
 
-/** Each has an order of their own, which is the most work. */
+/** Each customer has a separate order, which is the worst case. */
 const guests = 800
-/** As often as the manager's screen asks. */
+/** The polling interval of the manager's screen. */
 const askEveryMs = 1_000
 
-/** `cli bench cancel`: the time from opening a full night's page until its list says that all money is due. */
+/** `cli bench cancel`: the time from opening a sold-out performance's page until its list shows all refunds as due. */
 export async function benchCancel({ flags, values, io }: Invocation): Promise<number> {
   const { eventId } = smallVenue
   await using cluster = await startCluster({ nodes: nodesOf(values) })

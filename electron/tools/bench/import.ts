@@ -10,7 +10,7 @@ import { populationOf } from './population'
 const keysAtOnce = 25_600
 const keysOneByOne = 256
 
-/** Keys a second. `writing` uses prepared keys; `populating` generates them while it writes, as populate does. */
+/** Keys per second. `writing` uses prepared keys; `populating` generates them while it writes, as populate does. */
 interface Rates {
   writing: number
   populating: number
@@ -79,7 +79,7 @@ async function putRate(client: Etcd3, namespace: string, entries: readonly BulkE
 
 const rate = (keys: number, startedAt: number) => (1_000 * keys) / (performance.now() - startedAt)
 
-/** The first keys of a population, in the shares populate has by default. */
+/** The first keys of a population, in populate's default proportions. */
 function* entriesOf(seed: number, count: number): Generator<BulkEntry> {
   const population = populationOf({ seed, events: 200, users: 1_000, purchases: 4_000 })
   let left = count

@@ -1,6 +1,6 @@
 import { type CliCommand, CommandFailure } from '../../hosts/cli/command'
 
-/** What `cli bench` can measure, each loaded when it is asked for. */
+/** The benchmarks that `cli bench` can run, each loaded on demand. */
 const benches: Record<string, { summary: string; load(): Promise<CliCommand['run']> }> = {
   sale: {
     summary: 'committed orders a second of terminals, beside the same transactions',

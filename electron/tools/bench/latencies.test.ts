@@ -7,10 +7,10 @@ it.each([
   [0.4, 20],
   [0.5, 35],
   [1, 50],
-])('the %f percentile is a value that was measured', (share, value) => {
+])('the %f percentile is one of the measured values', (share, value) => {
   expect(percentile([50, 15, 35, 40, 20], share)).toBe(value)
 })
 
-it('nothing measured has no percentile', () => {
+it('an empty sample has no percentile', () => {
   expect(() => percentile([], 0.5)).toThrow(RangeError)
 })

@@ -1,6 +1,6 @@
 /**
- * The smallest value that at least `share` of all values do not exceed (nearest rank).
- * @throws RangeError when there is no value.
+ * The smallest value that is greater than or equal to at least `share` of all values (nearest rank).
+ * @throws RangeError if there are no values.
  */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b)

@@ -14,21 +14,21 @@ describe('an estimate', () => {
     [15, 4],
     [20, 6],
     [25, 8],
-  ])('of %i values goes from the %i. smallest to the same from above', (count, rank) => {
+  ])('of %i values spans rank %i from the bottom to the same rank from the top', (count, rank) => {
     const values = seededRandom(count).shuffled(Array.from({ length: count }, (_, n) => n + 1))
     expect(estimate(values)).toEqual({ median: (count + 1) / 2, low: rank, high: count + 1 - rank })
   })
 
-  it('is refused below six values', () => {
+  it('needs at least six values', () => {
     expect(() => estimate([1, 2, 3, 4, 5])).toThrow(RangeError)
   })
 
-  it('holds the true median in 95 of 100 measurements', () => {
+  it('contains the true median in 95 of 100 measurements', () => {
     const random = seededRandom('coverage')
     const rounds = 2_000
     let held = 0
     for (let round = 0; round < rounds; round++) {
-      // Exponential, median ln 2: as lopsided as latencies are.
+      // Exponential with median ln 2, skewed like real latencies.
       const { low, high } = estimate(Array.from({ length: 12 }, () => -Math.log(1 - random.next())))
       if (low <= Math.LN2 && Math.LN2 <= high) held++
     }
@@ -51,7 +51,7 @@ describe('an estimate', () => {
 })
 
 describe('interleaved pairs', () => {
-  it('take turns in going first, after one pair that does not count', async () => {
+  it('take turns to go first, after one warm-up pair', async () => {
     const order: string[] = []
     const measured = (name: string, value: number) => async () => {
       order.push(name)

@@ -64,9 +64,9 @@ export function report(
 }
 
 /**
- * The median with its 95 % interval from order statistics: no shape of the distribution is assumed. Numbers are
- * rounded to four digits.
- * @throws RangeError below six values: not even the smallest and the largest would enclose the median then.
+ * The median with its 95 % interval from order statistics, assuming nothing about the distribution. Numbers are rounded
+ * to four digits.
+ * @throws RangeError for fewer than six values, where even the minimum and maximum do not give a 95 % interval.
  */
 export function estimate(values: readonly number[]): Estimate {
   const sorted = [...values].sort((a, b) => a - b)

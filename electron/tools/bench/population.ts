@@ -4,10 +4,10 @@ import { keyspace, prefixEnd } from '../../data/keyspace'
 import { createPopulation, type Population } from '../../hosts/cli/populate/population'
 import { completeSettings } from '../../hosts/cli/populate/settings'
 
-/** As long as a real password hash; nobody signs in to a bench. */
+/** The same length as a real password hash. A bench never signs in with it. */
 const placeholderHash = `$argon2id$v=19$m=19456,t=2,p=1$${'A'.repeat(22)}$${'A'.repeat(43)}`
 
-/** What `cli populate` writes with these settings; the same settings make the same keys, on any day. */
+/** The data that `cli populate` writes with these settings. The same settings produce the same keys on any day. */
 export const populationOf = (settings: Record<string, unknown>): Population =>
   createPopulation(completeSettings(settings, '2026-11-20'), placeholderHash)
 

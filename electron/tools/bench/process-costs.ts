@@ -23,7 +23,7 @@ export async function writtenBytes(pids: readonly number[]): Promise<number> {
   return bytes
 }
 
-/** The memory of a process that no file stands behind. */
+/** A process's anonymous memory (not backed by a file). */
 export async function ownBytes(pid: number): Promise<number> {
   return 1_024 * Number(/^RssAnon:\s+(\d+)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1])
 }
@@ -31,7 +31,7 @@ export async function ownBytes(pid: number): Promise<number> {
 /** The processes that have this text in their command line. */
 export async function pidsWith(text: string): Promise<number[]> {
   const pids = (await readdir('/proc')).map(Number).filter(Boolean)
-  // A process may end meanwhile.
+  // A process may exit while it is being read.
   const lines = await Promise.all(pids.map(pid => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')))
   return pids.filter((_, n) => lines[n]?.includes(text))
 }

@@ -3,16 +3,16 @@ import { once } from 'node:events'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 
-/** What a process of a bench can be asked to do; inputs and answers are plain values. */
+/** The tasks that a bench process can run. Inputs and results are plain values. */
 export type TaskHandlers = Record<string, (input: never) => Promise<unknown>>
 
 /** A child process, such as a terminal of a bench. It ends with its parent. */
 export interface TaskProcess<T extends TaskHandlers> extends AsyncDisposable {
-  /** @throws what the task threw, or that the process ended. */
+  /** @throws the task's error, or an error if the process has exited. */
   ask<N extends keyof T>(name: N, input: Parameters<T[N]>[0]): Promise<Awaited<ReturnType<T[N]>>>
   /** Freezes, resumes or kills the process, whatever it is doing. */
   signal(name: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void
-  /** Resolves when it is gone, for whatever reason. */
+  /** Resolves when the process has exited, for any reason. */
   readonly gone: Promise<void>
 }
 
@@ -62,7 +62,7 @@ export function startProcess<T extends TaskHandlers>(
     ask: (name, input) =>
       new Promise((resolve, reject) => {
         const id = ++asked
-        // The answer is what the task of this name returns: both sides are typed by the same tasks.
+        // The cast is safe because both sides are typed by the same tasks.
         waiting.set(id, { resolve: value => resolve(value as never), reject })
         child.send({ id, name, input } as TaskRequest, error => error && reject(error))
       }),
@@ -77,7 +77,7 @@ async function ended(child: ChildProcess): Promise<void> {
   await gone
 }
 
-/** Sends a note to the parent process. The note is on its way even if this process is killed next. */
+/** Sends a note to the parent process. It is delivered even if this process is killed immediately afterwards. */
 export function tell(note: unknown): void {
   if (process.connected) process.send?.({ note } satisfies TaskNotification)
 }

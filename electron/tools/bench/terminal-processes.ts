@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os'
 import { startProcess, type TaskProcess, type TaskHandlers } from './processes'
 
-/** Processes that do the same work, each with some of the terminals of a bench. */
+/** Identical processes, each running some of a bench's terminals. */
 export interface TerminalProcesses<T extends TaskHandlers> extends AsyncDisposable {
-  /** Asks all of them at once. @throws what one of them threw. */
+  /** Runs the task in all processes concurrently. @throws if any of them throws. */
   ask<N extends keyof T>(name: N, input: Parameters<T[N]>[0]): Promise<Awaited<ReturnType<T[N]>>[]>
 }
 

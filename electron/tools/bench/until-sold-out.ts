@@ -1,6 +1,6 @@
-/** What clients sold of an event until it was sold out, or their time was over. */
+/** The result of selling an event until it was sold out or time ran out. */
 export interface SellOut {
-  /** Of each order. */
+  /** One per order. */
   latenciesMs: number[]
   /** From the first request to the last sale. */
   elapsedMs: number

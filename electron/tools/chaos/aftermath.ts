@@ -5,7 +5,7 @@ import type { ChaosEnvironment } from './faults/fault'
 import type { ReplicaSnapshot } from './history'
 import { patiently } from './patiently'
 
-/** Waits until the store stops changing, then collects its final state and every terminal's picture. */
+/** Waits until the store stops changing, then collects its final state and every terminal's view of it. */
 export async function quiet({ cluster, terminals }: Pick<ChaosEnvironment, 'cluster' | 'terminals'>) {
   for (let tries = 1; ; tries++) {
     const { revision } = await patiently(() => cluster.direct.range('', '\0', { limit: 1 }))
@@ -23,7 +23,7 @@ export async function quiet({ cluster, terminals }: Pick<ChaosEnvironment, 'clus
   }
 }
 
-/** Runs the audit as the command line does. `kept` is the money kept from the orders, by currency. */
+/** Runs the audit as the command line does. `kept` is the net amount taken for the orders, by currency. */
 export async function audit(
   endpoints: string[],
   namespace: string,

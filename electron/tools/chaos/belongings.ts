@@ -1,4 +1,4 @@
-/** The resources that the campaign started; disposes of them in reverse order. */
+/** The resources that the chaos test started, disposed of in reverse order. */
 export class Belongings implements AsyncDisposable {
   readonly #all: AsyncDisposable[] = []
   use<T extends AsyncDisposable>(one: T): T {

@@ -9,7 +9,7 @@ import { canRunBeside, previousRelease } from './other-release'
 import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
 
-/** The short campaign of the long tests. Each soak gives it a new seed. */
+/** The short chaos test used in the long tests. Each soak run gives it a new seed. */
 const short = {
   ...wholeRun,
   orders: 110,
@@ -37,9 +37,9 @@ async function expectNoViolation(options: Omit<ChaosOptions, 'seed'>): Promise<v
 
 const cannotFreezeProcesses = process.platform === 'win32'
 
-describe('a campaign', () => {
+describe('a chaos test', () => {
   it.skipIf(cannotFreezeProcesses)(
-    'keeps every promise under faults, beside the previous release',
+    'upholds every guarantee under faults, alongside the previous release',
     patiently,
     async () => {
       const beside = canRunBeside(previousRelease.commit) ? previousRelease.commit : undefined
@@ -50,7 +50,7 @@ describe('a campaign', () => {
     },
   )
 
-  it('has each confirmed change once, or names it, after two restores', patiently, () =>
+  it('keeps each confirmed change exactly once, or reports it, after two restores', patiently, () =>
     expectNoViolation({ ...restoreRun, orders: 90, nodes: 3, terminals: 3 }),
   )
 
@@ -59,7 +59,8 @@ describe('a campaign', () => {
     expect(await hunt('no-slot-compare', seed, brief)).toMatchObject({ caught: true })
   })
 
-  // Only the soak has the time. They are in this file because a campaign needs the computer to itself.
+  // These run only in the soak, because they are slow. They are in this file because a chaos test needs the computer to
+  // itself.
   if (soaking)
     it.each(Object.keys(mutants))('catches an engine with %s', { timeout: 3 * shortMs }, async mutant => {
       expect(await hunt(mutant, seed)).toMatchObject({ caught: true })
@@ -67,21 +68,21 @@ describe('a campaign', () => {
 })
 
 describe('cli campaign', () => {
-  it('names its mutants', async () => {
+  it('lists its mutants', async () => {
     const { status, out } = await answerOf(['campaign', '--mutant', 'list'])
     expect(status).toBe(0)
     expect(out.map(line => line.split(' ')[0])).toEqual(Object.keys(mutants))
     expect(out.length).toBeGreaterThanOrEqual(12)
   })
 
-  it('says what it does not understand', async () => {
+  it('reports invalid arguments', async () => {
     expect(await answerOf(['campaign', '--restore', '--full'])).toMatchObject({ status: 2 })
     expect(await answerOf(['campaign', '--beside', '8eae4a00'])).toMatchObject({ status: 2 })
     expect(await answerOf(['campaign', '--nodes', '4'])).toMatchObject({ status: 2 })
     expect(await answerOf(['campaign', '--mutant', 'unknown'])).toMatchObject({ status: 2 })
   })
 
-  it('says void, and is not ok, where too little happened', { timeout: shortMs }, async () => {
+  it('reports a void run, not a pass, when too little happened', { timeout: shortMs }, async () => {
     const result = await runChaosTest({
       ...short,
       seed: 1,

@@ -32,7 +32,7 @@ const sellingShare = 0.35
 /** A generous limit for the reporting copy to catch up: it is normally a second behind the sales. */
 const copyWithinMs = 30_000
 
-/** Sells under faults, and checks the history. @throws Error when the campaign itself could not run. */
+/** Sells under faults and checks the history. @throws Error if the chaos test itself could not run. */
 export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> {
   if (options.restores) return runRestores(options, options.restores)
   const { orders, seed, signal, onProgress = () => {} } = options
@@ -89,7 +89,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   await observer.reached(revision)
   onProgress(`${Math.round(elapsed() / 1_000)} s: nothing changes any more`)
   const attempts = (await Promise.all(terminals.map(terminal => terminal.attempts()))).flat()
-  // A basket's lease may end after the pictures were taken: ignore those later revisions.
+  // A basket's lease may expire after the terminals' views were captured, so ignore those later revisions.
   const steps = observer.steps.filter(step => step.revision <= revision)
   const { forgotten } = observer
   const verdict = check({ steps, forgotten, attempts, finally: finalKeys, pictures })
@@ -124,14 +124,14 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   return resultOf(options, { ...run, struck, attempts, voidBecause, violations })
 }
 
-/** A terminal that is refused everything breaks no rule, and the others would make up for its orders. */
+/** A terminal whose requests are all refused breaks no rule, and the other terminals' orders would hide it. */
 const hasSold = (id: string, attempts: readonly ChaosAttempt[]) =>
   attempts.some(
     ({ terminalId, subject, outcome }) =>
       terminalId === id && subject.does === 'make-order' && outcome === 'ok',
   )
 
-/** Messages that the network has kept back: each arrives after its delay, or with `deliverAll`. */
+/** Messages that the network has held back. Each is delivered after its delay, or by `deliverAll`. */
 function keepLate(direct: ChaosEnvironment['cluster']['direct']) {
   const underWay = new Set<Promise<unknown>>()
   let close = () => {}

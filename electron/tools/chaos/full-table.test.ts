@@ -38,26 +38,26 @@ const wrong = {
 const broken = run(wrong)
 const wanted = { runs: 2, orders: 500, ambiguous: 20 }
 
-describe('the full campaign', () => {
-  it('is kept when enough runs say something, and none of any a promise broken', () => {
+describe('the full chaos test', () => {
+  it('passes when enough runs are conclusive and none breaks a guarantee', () => {
     expect(totalOf([run(), run()], wanted)).toMatchObject({ ok: true, void: false, orders: 500, counted: 2 })
     expect(totalOf([run(), tooLittle, run()], wanted)).toMatchObject({ ok: true, orders: 500, voidRuns: 1 })
     expect(totalOf([run(), notHeld, run()], wanted)).toMatchObject({ ok: true, notHeld: 1 })
   })
 
-  it('says nothing with fewer runs, orders or ambiguous operations', () => {
+  it('is inconclusive with too few runs, orders or ambiguous operations', () => {
     expect(totalOf([run(), tooLittle], wanted)).toMatchObject({ ok: false, void: true })
     expect(totalOf([run(), run({ ambiguous: 7 })], wanted)).toMatchObject({ ok: false, void: true })
     expect(totalOf([run(), run({ orders: 249 })], wanted)).toMatchObject({ ok: false, void: true })
   })
 
-  it('is broken by one run, also by one in which too little happened', () => {
+  it('fails if any run finds a violation, even a run in which too little happened', () => {
     expect(totalOf([run(), broken], wanted)).toMatchObject({ ok: false, void: false, oversold: 1 })
     const both = run({ ...wrong, void: true })
     expect(totalOf([run(), run(), both], wanted)).toMatchObject({ ok: false, broken: 1, oversold: 1 })
   })
 
-  it('has a row of as many cells for each run', () => {
+  it('has one row per run, each with the same number of cells', () => {
     const cellsOf = (row: string) => row.split('|').length
     for (const each of [run(), tooLittle, notHeld, broken])
       expect(cellsOf(rowOf(each))).toBe(cellsOf(tableHead[0] ?? ''))

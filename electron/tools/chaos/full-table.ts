@@ -1,11 +1,11 @@
 import type { ChaosResult } from './result'
 
-/** A run of the full campaign: its result, or why it broke off. */
+/** One run of the full chaos test: its result, or why it was aborted. */
 export type ChaosRunOutcome =
   | { held: true; result: ChaosResult }
   | { held: false; seed: number; nodes: number; problem: string }
 
-/** The full campaign's totals. Void runs are left out, except that a broken promise counts in any run. */
+/** The full chaos test's totals. Void runs are excluded, but a violation counts in any run. */
 export interface Total {
   orders: number
   operations: number
@@ -17,11 +17,11 @@ export interface Total {
   duplicated: number
   /** Runs that finished and are not void. */
   counted: number
-  /** Runs in which too little happened, each of them made again with another seed. */
+  /** Runs in which too little happened. Each is repeated with another seed. */
   voidRuns: number
-  /** Runs that found a promise broken. */
+  /** Runs that found a violation. */
   broken: number
-  /** Runs that broke off. */
+  /** Runs that were aborted. */
   notHeld: number
   seconds: number
   void: boolean

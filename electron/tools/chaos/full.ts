@@ -10,8 +10,8 @@ import { reportLines } from './report'
 const otherSeed = 1_000_000
 
 /**
- * Runs every seed on three nodes and on five, and prints a markdown table; failures go to stderr. A run that is void or
- * breaks off is repeated once with another seed.
+ * Runs every seed on three nodes and on five, and prints a markdown table; failures go to stderr. A void or aborted run
+ * is repeated once with another seed.
  */
 export async function runFull({ values, flags, io, signal }: Invocation): Promise<number> {
   const first = countOf(values, 'seed', 1, 0)

@@ -1,11 +1,11 @@
-/** One key as a revision left it; no value: it was deleted. */
+/** A key's state after a revision. It has no value if it was deleted. */
 export interface HistoryWrite {
   key: string
   value: string | undefined
   leaseId: string | undefined
 }
 
-/** One revision of the store, whole, and when the observer saw it (`bench/clock`). */
+/** One complete revision of the store, and when the observer saw it (`bench/clock`). */
 export interface HistoryStep {
   revision: number
   at: number
@@ -24,11 +24,11 @@ export type Subject =
   | { does: 'close-shift'; shift: string }
   | { does: 'make-customer' | 'erase-customer'; username: string }
   | { does: 'open-basket' | 'change-basket' | 'close-basket'; basketId: string }
-  /** It may reach the store long after its answer. */
+  /** It may reach the store long after the door has responded. */
   | { does: 'admit'; scanId: string }
   /** Identified by the step that took the old tickets. */
   | { does: 'rebook'; lostIn: string }
-  /** Such as an edit: only its effects on others are checked. */
+  /** For example an edit, where only the effects on other operations are checked. */
   | { does: 'nothing-checked' }
 
 /**
@@ -37,7 +37,7 @@ export type Subject =
  */
 export type AttemptOutcome = 'ok' | 'refused' | 'unknown' | 'broken'
 
-/** One operation of a terminal, from its first line of code to its answer, on the shared clock (`bench/clock`). */
+/** One operation of a terminal, timed from its start to its result on the shared clock (`bench/clock`). */
 export interface ChaosAttempt {
   id: string
   terminalId: string
@@ -48,7 +48,7 @@ export interface ChaosAttempt {
   endedAt: number | undefined
   outcome: AttemptOutcome
   code: string | undefined
-  /** The mark that an acknowledged change of a basket left in it, a Z report's hash, a door's result, or another date's order. */
+  /** The mark that an acknowledged change left in a basket, a Z report's hash, a door's result, or the id of a rebooked order. */
   stepId: string | undefined
 }
 
@@ -56,7 +56,7 @@ export interface ChaosAttempt {
 export interface ReplicaSnapshot {
   terminalId: string
   revision: number
-  /** The letter of every slot that is not free, by the key of its claim. */
+  /** The state letter of every claimed slot, by claim key. */
   claims: Map<string, string>
   /** The revision of every basket, by its key. */
   baskets: Map<string, number>
@@ -64,9 +64,9 @@ export interface ReplicaSnapshot {
 
 /** Everything the checker looks at. */
 export interface ChaosHistory {
-  /** Every revision from the store's first on, in order. */
+  /** Every revision of the store from the first, in order. */
   steps: readonly HistoryStep[]
-  /** Revisions that were seen, and that the store has forgotten. */
+  /** Revisions that were observed, but that the store has since lost. */
   forgotten: readonly HistoryStep[]
   attempts: readonly ChaosAttempt[]
   /** The store's final values, by key, from a range read. */

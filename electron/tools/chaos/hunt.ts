@@ -3,7 +3,7 @@ import { mutants } from './mutants'
 import type { ChaosOptions } from './options'
 import type { ChaosResult } from './result'
 
-/** The default campaign for a mutant: just large enough to expose it. */
+/** The default chaos test settings for a mutant, just large enough to expose it. */
 const hunting = {
   orders: 60,
   nodes: 3,
@@ -19,22 +19,22 @@ const hunting = {
   ],
 } satisfies Omit<ChaosOptions, 'seed'>
 
-/** How many runs a mutant gets before it counts as not caught. */
+/** The maximum number of runs before a mutant is reported as not caught. */
 const tries = 3
 
-/** A mutant, and what gave it away. */
+/** The result of hunting a mutant, including the violations that exposed it. */
 export interface Hunt {
   mutant: string
   caught: boolean
-  /** How many runs it took. */
+  /** The number of runs needed. */
   runs: number
   seed: number
   seconds: number
-  /** How often which rule was broken. */
+  /** The number of violations of each rule. */
   rules: Record<string, number>
 }
 
-/** Runs campaigns with a mutant until it is caught, at most `tries` times. */
+/** Runs the chaos test with a mutant until it is caught, at most `tries` times. */
 export async function hunt(
   mutant: string,
   seed: number,
@@ -56,7 +56,7 @@ export async function hunt(
   }
 }
 
-/** A control run: the correct engine under the mutants' settings. If it fails, catching them proves nothing. */
+/** A control run, which uses the correct engine with the mutants' settings. If it fails, catching the mutants proves nothing. */
 export interface Control {
   /** The mutants that run with these settings. */
   mutants: string[]
@@ -97,12 +97,12 @@ function rulesOf({ violations }: ChaosResult): Record<string, number> {
   return rules
 }
 
-/** A line of a table in a document. */
+/** Formats a mutant's result as a Markdown table row. */
 export function huntRow({ mutant, caught, runs, seconds, rules }: Hunt): string {
   return `| ${mutant} | ${caught ? `run ${runs}` : '**not caught**'} | ${told(rules)} | ${seconds} |`
 }
 
-/** A line of the same table. */
+/** Formats a control run as a row of the same table. */
 export function controlRow({ kept, seconds, rules }: Control): string {
   return `| *the right engine, as those below* | ${kept ? 'kept' : '**broken**'} | ${told(rules)} | ${Math.round(seconds)} |`
 }

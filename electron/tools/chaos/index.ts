@@ -9,7 +9,7 @@ import { canRunBeside, previousRelease } from './other-release'
 import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
 
-/** `cli campaign`: sells under faults, and checks the history. */
+/** `cli campaign`: makes sales while injecting faults, then checks the history. */
 export const chaosCommand: CliCommand = {
   usage:
     '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore | --computers] [--mutant NAME] [--full]',

@@ -5,22 +5,23 @@ import { sharedNow } from '../bench/clock'
 import type { HistoryStep, HistoryWrite } from './history'
 
 /**
- * After this much silence the observer moves to the next member, which costs nothing because it keeps its own cursor.
- * The limit doubles each time: the writes that filled a store come in one message, which a busy machine reads slowly.
+ * After this long without a message, the observer switches to the next member, which is safe because it tracks its own
+ * cursor. The timeout doubles each time, because the writes that filled a store arrive in a single message that a busy
+ * machine is slow to read.
  */
 const silenceMs = 2_000
 const maxReceiveBytes = 256 * 1024 * 1024
-/** How many known revisions each new stream rereads: a store that has lost revisions has others in their place. */
+/** The number of known revisions that each new stream rereads, to detect revisions that the store has lost and replaced. */
 const readAgain = 1_000
 
-/** The witness of a campaign: every revision of the store, read off a bare watch directly at the nodes. */
+/** Records every revision of the store during a chaos test, using a raw watch connected directly to the nodes. */
 export interface Observer extends AsyncDisposable {
-  /** The store's history, as it is now. */
+  /** The store's current history. */
   readonly steps: readonly HistoryStep[]
-  /** Revisions that the store had and has lost. */
+  /** Revisions that the store has since lost. */
   readonly forgotten: readonly HistoryStep[]
   readonly revision: number
-  /** Why the history is not complete, if it is not. */
+  /** The reason the history is incomplete, if any. */
   readonly problem: string | undefined
   /** @throws if the observer does not see the revision in time. */
   reached(revision: number, withinMs?: number): Promise<void>
@@ -38,13 +39,14 @@ interface WatchAnswer {
 }
 
 /**
- * Watches the whole store, not just the namespace: revisions then have no gaps, so a missed revision shows.
+ * Watches the whole store rather than just the namespace, so that revisions are consecutive and a missed one can be
+ * detected.
  * @param onStep called for each revision, and again for its replacement if the store loses it
  */
 export function observe(options: {
   endpoints: readonly string[]
   namespace: string
-  /** The store's first revision that is written. */
+  /** The first revision written to the store. */
   from: number
   onStep?(step: HistoryStep): void
 }): Observer {
@@ -52,7 +54,7 @@ export function observe(options: {
   const steps: HistoryStep[] = []
   const forgotten: HistoryStep[] = []
   let cursor = from
-  /** The first revision that is not compacted away. */
+  /** The oldest revision that has not been compacted. */
   let oldest = from
   let problem: string | undefined
   let closed = false
@@ -89,11 +91,11 @@ export function observe(options: {
     for (const [revision, changes] of byRevision) take(revision, changes)
   }
 
-  /** Reads one stream until it breaks, falls silent, or cannot be continued. */
+  /** Reads one stream until it fails, times out or cannot be continued. */
   const watchOnce = async (endpoint: string) => {
     const client = new Etcd3({
       hosts: endpoint,
-      // With the default window, a large message takes a round trip for every 64 kB.
+      // With the default flow-control window, a large message needs a round trip for every 64 kB.
       grpcOptions: {
         'grpc.max_receive_message_length': maxReceiveBytes,
         'grpc-node.flow_control_window': maxReceiveBytes,
@@ -117,7 +119,7 @@ export function observe(options: {
         stream.on('end', () => resolve())
         stream.on('data', (answer: unknown) => {
           const { header, canceled, compact_revision, events } = answer as WatchAnswer
-          // Reread revisions may come in a message of their own, before the one that took too long.
+          // Reread revisions may arrive in a separate message, ahead of the one that timed out.
           const last = Number(events.at(-1)?.kv.mod_revision)
           if (last >= Math.min(cursor, Number(header.revision))) patienceMs = silenceMs
           listen()

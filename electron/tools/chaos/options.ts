@@ -1,34 +1,37 @@
-/** With `one till away`, the only till that knows the last changes is off, and returns after the others have sold on. */
+/**
+ * With `one till away`, the only till that has the latest changes is offline, and comes back after the others have made
+ * more sales.
+ */
 export type Restore = 'all tills on' | 'one till away'
 
-/** What a campaign is made of: how large, how long, under which faults, with which operations. */
+/** The size, duration, faults and operations of a chaos test. */
 export interface ChaosOptions {
-  /** How many orders are made at least. */
+  /** The minimum number of orders to create. */
   orders: number
-  /** One is enough only where no node fails. */
+  /** A single node is enough only if no node faults are injected. */
   nodes: 1 | 3 | 5
   terminals: number
   seed: number
   mutant?: string | undefined
-  /** The commit of another release, which every second terminal runs. */
+  /** The commit of another release, to run on every second terminal. */
   beside?: string | undefined
-  /** Makes it a run whose faults are these restores, one after another, of the same backup. */
+  /** If set, the run's faults are these restores of the same backup, performed in order. */
   restores?: readonly Restore[] | undefined
   /** The run's minimum duration and minimum number of faults. */
   leastMs: number
   leastFaults: number
-  /** The run ends after this time, however little was done. */
+  /** The run ends after this time, regardless of progress. */
   mostMs: number
   leastAmbiguous: number
-  /** The share of faults that must have met an operation under way. */
+  /** The minimum proportion of faults that must hit an operation in progress. */
   leastMet: number
   /** Limits the run to the faults with these names. Default: all. */
   faults?: readonly string[] | undefined
   /** Limits the run to the operations with these names. Default: all. */
   operations?: readonly string[] | undefined
-  /** A cashier's mean pause between two operations. The default spreads `orders` over `leastMs`. */
+  /** A cashier's mean pause between operations. The default spreads `orders` over `leastMs`. */
   thinkMs?: number | undefined
-  /** Cashiers at each terminal. */
+  /** The number of cashiers per terminal. */
   windows?: number | undefined
   onProgress?(sentence: string): void
   signal?: AbortSignal | undefined

@@ -8,7 +8,7 @@ import { bundled } from '../bench/bundled'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 
-/** The release before this one in docs/reference/formats.md, and the highest level that it knows. */
+/** The previous release listed in docs/reference/formats.md, and the highest format version it supports. */
 export const previousRelease = { commit: '66e3a99d', level: formatVersions.changes }
 
 /** Whether `commit` is the previous release or a later commit. False in a clone without its history. */
@@ -17,7 +17,7 @@ export const canRunBeside = (commit: string): boolean =>
     cwd: root,
   }).status === 0
 
-/** Bundles the campaign's terminal of another commit as `tillScript`, to be run with this checkout's packages. */
+/** Bundles another commit's chaos test terminal as `tillScript`, to be run with this checkout's packages. */
 export async function unpackRelease(commit: string): Promise<{ tillScript: string } & AsyncDisposable> {
   const dir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
   execFileSync('git', ['archive', '--output', join(dir, 'sources.tar'), commit], { cwd: root })

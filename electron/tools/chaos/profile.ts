@@ -1,4 +1,4 @@
-/** The conditions for a run to count. */
+/** The minimum requirements for a valid run. */
 export const wholeRun = {
   leastMs: 60_000,
   leastFaults: 12,
@@ -7,10 +7,10 @@ export const wholeRun = {
   leastMet: 0.3,
 } as const
 
-/** A run with restores goes on as soon as enough has happened, however little time that took. */
+/** A run with restores has no minimum duration. It proceeds as soon as there has been enough activity. */
 export const restoreRun = { ...wholeRun, restores: ['all tills on', 'one till away'] } as const
 
-/** The settings of a run of the full campaign. Each seed runs once on three nodes and once on five. */
+/** The settings for each run of the full chaos test. Each seed runs once on three nodes and once on five. */
 export const fullRun = {
   ...wholeRun,
   orders: 250,
@@ -19,5 +19,5 @@ export const fullRun = {
   mostMsPerOrder: 400,
 } as const
 
-/** The conditions for the full campaign to count. */
+/** The minimum requirements for the full chaos test to be valid. */
 export const fullChaosTest = { seeds: 20, leastAmbiguous: 200 } as const

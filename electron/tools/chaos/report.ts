@@ -1,6 +1,6 @@
 import type { ChaosResult } from './result'
 
-/** How many violations are printed individually. */
+/** The maximum number of violations to print individually. */
 const toldAtMost = 20
 
 const counted = (tally: Record<string, number>) =>
@@ -9,7 +9,7 @@ const counted = (tally: Record<string, number>) =>
     .map(([name, count]) => `${count} × ${name}`)
     .join(', ')
 
-/** A campaign's result for a person. */
+/** Formats a chaos test result as a human-readable report. */
 export function reportLines(result: ChaosResult): string[] {
   const { orders, faults, ambiguous, violations, voidBecause } = result
   const more = violations.length - toldAtMost
@@ -25,7 +25,7 @@ export function reportLines(result: ChaosResult): string[] {
         ...trail.map(line => `      ${line}`),
       ]),
     ...(more > 0 ? [`  and ${more} more`] : []),
-    // This long line comes late, so that a report that is cut short still shows what was broken.
+    // Print this long line near the end, so that a truncated report still shows the violations.
     `Told: ${counted(result.outcomes)}.`,
     ...(voidBecause.length > 0 ? [`Void: ${voidBecause.join('; ')}.`] : []),
     result.ok

@@ -8,16 +8,16 @@ import { venue } from './venue'
 const violation = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
 
 /**
- * Compares a reporting copy that ran throughout a campaign with a copy built at the end, and the revenue in both with
- * the audit's.
- * @param kept the money kept from the orders, by currency, in minor units
+ * Compares a reporting copy maintained throughout a chaos test with one built at the end, and checks the revenue in both
+ * against the audit.
+ * @param kept the money retained from the orders, by currency, in minor units
  */
 export async function copyViolations(
   copy: ReportingCopy,
   connection: Connection,
   { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
 ): Promise<ChaosViolation[]> {
-  // A copy advances its revision only on a change that matters to reports, so rewrite the event unchanged.
+  // A copy advances its revision only for changes that affect reports, so rewrite the event unchanged.
   const event = await connection.get(keyspace.event.key(venue.eventId))
   if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })
   await using anew = await keepReportingCopy(connection)

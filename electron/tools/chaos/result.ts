@@ -3,7 +3,7 @@ import type { ChaosAttempt } from './history'
 import type { ChaosOptions } from './options'
 import type { Struck } from './strike'
 
-/** A campaign's result. */
+/** The result of a chaos test. */
 export interface ChaosResult {
   orders: number
   faults: number
@@ -11,10 +11,10 @@ export interface ChaosResult {
   oversold: number
   lost: number
   duplicated: number
-  /** The run proves nothing, because too little happened. */
+  /** True if there was too little activity for the run to prove anything. */
   void: boolean
   ok: boolean
-  /** How many faults met an operation under way. */
+  /** Counts the faults that hit an operation in progress. */
   met: number
   seconds: number
   revisions: number
@@ -23,7 +23,7 @@ export interface ChaosResult {
   nodes: number
   terminals: number
   mutant: string | undefined
-  /** Why it is void. */
+  /** The reasons the run is void. */
   voidBecause: string[]
   struck: Record<string, number>
   outcomes: Record<string, number>
@@ -69,7 +69,7 @@ export function resultOf(
   }
 }
 
-/** How many faults met an operation under way. */
+/** Counts the faults that hit an operation in progress. */
 export const countMet = (struck: readonly Struck[], attempts: readonly ChaosAttempt[]): number =>
   struck.filter(({ at }) => attempts.some(isUnderWay(at))).length
 

@@ -11,10 +11,10 @@ export interface Struck {
 }
 
 const pauseBetweenFaultsMs = 1_500
-/** How long the last fault may take to heal. */
+/** The time allowed for recovery from the last fault. */
 const healWithinMs = 90_000
 
-/** Runs every series of faults until enough has happened. */
+/** Runs all fault series until there has been enough activity. */
 export async function strike(
   options: ChaosOptions,
   arena: Omit<ChaosEnvironment, 'random' | 'strike'>,
@@ -38,7 +38,7 @@ export async function strike(
       }).catch((error: unknown) => failed.abort(error))
     }),
   )
-  // If one series fails, the other may wait for ever, for example for a terminal to start.
+  // If one series fails, the other may hang, for example while waiting for a terminal to start.
   await Promise.race([
     withTimeLimit(failing, options.mostMs + healWithinMs, 'a fault has no end'),
     once(failed),
@@ -47,7 +47,7 @@ export async function strike(
   return struck
 }
 
-/** One fault after another, each kind as often as the others, until it is over. */
+/** Injects faults one at a time, each kind equally often, until the run ends. */
 async function keepFailing(
   faults: readonly ChaosFault[],
   arena: Omit<ChaosEnvironment, 'random' | 'strike'>,

@@ -10,12 +10,12 @@ import type { LateMessage, Weather } from './till/network'
 import { readAttempts } from './till/recorder'
 import type { ChaosStartInput, ChaosTerminalTasks } from './till/terminal-process'
 
-/** The campaign's handle on a terminal, which outlives restarts of its process. */
+/** The chaos test's handle on a terminal. It stays valid across restarts of the terminal's process. */
 export interface ChaosTerminal extends AsyncDisposable {
   readonly id: string
   /** One proxy in front of each node. */
   readonly proxies: readonly FaultProxy[]
-  /** Starts a process on the terminal's folder; resolves once it is recovered and sells. */
+  /** Starts a process on the terminal's data folder. Resolves once it has recovered and is selling. */
   start(): Promise<void>
   /** Sends SIGKILL and waits for the process to end. */
   kill(): Promise<void>
@@ -40,7 +40,7 @@ export interface TerminalSettings
 
 let bundle: Promise<string> | undefined
 
-/** A campaign starts its terminals again and again, and a bundle starts in a quarter of the time. */
+/** The chaos test restarts its terminals repeatedly, and a bundled script starts in a quarter of the time. */
 function ownScript(): Promise<string> {
   bundle ??= bundled(join(import.meta.dirname, 'till', 'terminal-process.ts'), [withEdits])
   return bundle

@@ -14,28 +14,34 @@ const seatsPerRow = 40
 const venueId = 'house'
 const sectionId = 'hall'
 
-/** The campaign's house: seats under two ticket types, which all tills want from the front, and standing places. */
+/**
+ * The chaos test's venue. It has standing places, and seats sold under two ticket types. All tills compete for the front
+ * seats.
+ */
 export const venue = {
   eventId: 'gala',
   hall: { areaId: 'hall', ticketTypes: ['hall', 'club'] },
   floor: { areaId: 'floor', ticketType: 'floor' },
-  /** The gala moves between these layouts. With the pit, its first `pitSeats` vanish, and the next two get a door. */
+  /**
+   * The gala moves between these layouts. The pit layout removes the first `pitSeats` seats and assigns a door to the
+   * next two.
+   */
   layouts: ['usual', 'pit'],
   pitSeats: 6,
-  /** Another night, so that a basket may have tickets of two events. */
+  /** A second performance, so that a basket can contain tickets for two events. */
   second: { eventId: 'matinee', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** A small event that gets cancelled. */
   calledOff: { eventId: 'reading', floor: { areaId: 'floor', ticketType: 'floor' } },
-  /** Another date of the matinee, which gets postponed. */
+  /** Another date of the matinee's production. This one gets postponed. */
   postponed: { eventId: 'preview' },
-  /** Both dates have it. No spent money keeps its guests from a second other date. */
+  /** Available on both dates. It costs nothing, so a used-up balance cannot be what stops a customer from rebooking twice. */
   freeTicketType: 'guest',
-  /** So small that it has a waiting list. */
+  /** An event small enough to need a waiting list. */
   soldOut: { eventId: 'cabaret', floor: { areaId: 'floor', ticketType: 'floor' } },
-  /** The first voucher has three uses, the second has no limit. A refund gives a use back. */
+  /** The first voucher has three uses and the second is unlimited. A refund restores one use. */
   vouchers: ['LAST-THREE', 'TENTH'],
   gifts: ['GIFT-1', 'GIFT-2'],
-  /** Any two of these standing nights. Its price does not divide. */
+  /** A package of standing tickets for any two of these performances. Its price does not divide evenly. */
   season: {
     packageId: 'season',
     name: 'Season',
@@ -53,7 +59,7 @@ const giftMinor = 200_00
 /** The prices that edits switch between. */
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
-/** Puts the venue on sale, with room for about `orders` orders, at the format level `level`. */
+/** Puts the venue's events on sale, with capacity for about `orders` orders, at format version `level`. */
 export async function openVenue(
   connection: Connection,
   orders: number,
@@ -145,7 +151,7 @@ export async function openVenue(
   })
 }
 
-/** Switches on the rule "no cash without a shift". */
+/** Enables the rule "no cash without a shift". */
 export async function requireShifts(connection: Connection): Promise<void> {
   const { drawers } = keyspace.config
   await connection.txn({
@@ -156,7 +162,7 @@ export async function requireShifts(connection: Connection): Promise<void> {
 
 export const planOf = (layoutId: string) => ({ hallId: 'main', layoutId, version: 1 })
 
-/** The section of each layout, and its published plan. The gala begins without a plan, as older events do. */
+/** Writes the section and published plan of each layout. The gala starts without a plan, like events from older releases. */
 function layouts(usual: Section): Op[] {
   const { pitSeats, hall } = venue
   const rows = usual.rows.map(row => ({

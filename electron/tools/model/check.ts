@@ -1,16 +1,16 @@
 import { type ProtocolModel, without } from './model'
 import { search, type ModelViolation } from './search'
 
-/** What goes wrong without a rule, in the scenario that shows it soonest. */
+/** The violation caused by removing a rule, in the scenario that exposes it soonest. */
 export interface ModelCheckRow {
   rule: string
   title: string
-  /** What had happened when the scenario began. */
+  /** The steps that precede the scenario. */
   given: readonly string[]
   violation: ModelViolation | undefined
 }
 
-/** Looks for what goes wrong in `model` without the rule of that name. */
+/** Searches `model` for a violation with the named rule disabled. */
 export function missed({ rules, scenarios }: ProtocolModel, name: string): ModelCheckRow {
   const found = scenarios
     .filter(({ needs }) => needs.includes(name))

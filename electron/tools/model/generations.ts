@@ -17,15 +17,15 @@ interface ModelComputer {
   isOn: boolean
   sells: boolean
   generation: number
-  /** Whom it takes for the main computer. */
+  /** The computer that this one considers the primary. */
   main: ModelComputerName
-  /** Sales, a bit each: those in its node, and those that its till has confirmed. */
+  /** Bit sets of sales: those stored in its node, and those confirmed by its till. */
   data: number
   journal: number
 }
 
 interface GenerationModelState extends Record<ModelComputerName, ModelComputer> {
-  /** Where people last took over. */
+  /** The target of the most recent failover. */
   main: ModelComputerName
   left: { sales: number; powerCuts: number; takeOvers: number }
   wrong?: string
@@ -33,7 +33,7 @@ interface GenerationModelState extends Record<ModelComputerName, ModelComputer> 
 
 type Rules = RuleFilter<keyof typeof rules>
 
-/** The cable is out whenever the two do not take the step of meeting. */
+/** The two computers are treated as disconnected except during the step in which they meet. */
 function* stepsOf(name: ModelComputerName, state: GenerationModelState, keeps: Rules, isTrusted: boolean): Generator<ModelStep<GenerationModelState>> {
   const [own, other, { left }] = [state[name], state[otherThan(name)], state]
   const step = (does: string, change: Partial<ModelComputer>, more?: Partial<GenerationModelState>) => ({
@@ -80,7 +80,7 @@ function scenario(title: string, needs: string[], isTrusted: boolean): ProtocolS
   return { title, needs, worldOf }
 }
 
-/** How a venue goes on from one main computer to the next. */
+/** Models a venue's failover from one primary to the next. */
 export const generations: ProtocolModel = {
   title: 'The generations',
   rules,

@@ -1,6 +1,6 @@
 import type { StateSpace } from './search'
 
-/** Whether a rule is kept in this run of a model. */
+/** Whether a rule is enabled in this run of a model. */
 export type RuleFilter<Rule extends string = string> = (rule: Rule) => boolean
 
 export const keepsAll: RuleFilter = () => true
@@ -9,24 +9,24 @@ export const without =
   rule =>
     rule !== off
 
-/** A small piece of what can happen, and the rules without which it goes wrong. */
+/** A small set of possible events, and the rules needed to keep it safe. */
 export interface ProtocolScenario {
   title: string
   needs: readonly string[]
-  /** What has happened before it begins, step by step. */
+  /** The steps that precede the scenario. */
   given?: readonly string[]
-  /** Its world, with `more` further faults of every kind. */
+  /** Builds the state space, with `more` extra faults of each kind. */
   worldOf(keeps: RuleFilter, more?: number): StateSpace
 }
 
-/** A protocol as a small program. */
+/** An executable model of a protocol. */
 export interface ProtocolModel {
   title: string
-  /** Each rule's description, by a short name. A rule can be switched off to show why it is needed. */
+  /** Rule descriptions, keyed by short name. A rule can be disabled to show why it is needed. */
   rules: Readonly<Record<string, string>>
   scenarios: readonly ProtocolScenario[]
   /** Scenarios too large to search exhaustively; they get only random walks. */
   walks: readonly ProtocolScenario[]
-  /** Scenarios that go wrong with every rule in place. They mark where the protocol's promise ends. */
+  /** Scenarios that fail even with every rule enabled. They mark the limits of the protocol's guarantees. */
   limits?: readonly ProtocolScenario[]
 }

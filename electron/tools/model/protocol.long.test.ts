@@ -20,12 +20,12 @@ describe.each(models)('$title', model => {
     expect(row.violation).toBeDefined()
   })
 
-  it.each(model.limits ?? [])('goes wrong, as the docs admit, when $title', ({ title, worldOf }) => {
+  it.each(model.limits ?? [])('fails, as documented, when $title', ({ title, worldOf }) => {
     expect(search(worldOf(keepsAll)).violation?.wrong).toMatch(/^a (lost sale|split house)/)
     expect(document).toContain(title)
   })
 
-  it('breaks as docs/internals/protocol.md says', () => {
+  it('fails as described in docs/internals/protocol.md', () => {
     expect(document).toContain(tableOf(rows))
   })
 })

@@ -1,7 +1,7 @@
 /**
- * The longer run of the models: more faults in every scenario, walks at random with still more, and the tables of
- * docs/internals/protocol.md. Ends by itself; exit status 1 when something goes wrong with all rules, or nothing goes wrong
- * without one of them.
+ * Runs the models at greater depth, with more faults in every scenario and random walks with even more, and prints the
+ * tables for docs/internals/protocol.md. Exits when finished, with status 1 if a violation occurs with all rules enabled,
+ * or if disabling a rule causes none.
  *
  * `npm run model -- [--faults 1] [--states 100000] [--walks 500] [--seed 1] [--only WORDS] [--trace RULE]`
  */

@@ -1,17 +1,17 @@
-/** One thing that can happen, in words, and the state after it. */
+/** A transition, with its description and the resulting state. */
 export interface ModelStep<State> {
   says: string
   after: State
 }
 
-/** A state space small enough to search: its first state, its steps, and its safety check. */
+/** A state space small enough to search, defined by its initial state, steps and safety check. */
 export interface StateSpace<State = unknown> {
   first: State
-  /** Everything that can happen next. */
+  /** All possible next steps. */
   stepsFrom(state: State): ModelStep<State>[]
-  /** What went wrong in the step from `before` to `after`, if anything did. */
+  /** Describes the violation in the step from `before` to `after`, if any. */
   whatIsWrong(after: State, before: State): string | undefined
-  /** A short name for a state: equal states have equal names, different ones different. */
+  /** A short name that uniquely identifies a state. */
   nameOf(state: State): string
 }
 
@@ -22,16 +22,16 @@ export interface ModelViolation {
 }
 
 export interface ModelSearchResult {
-  /** Different states that were seen. */
+  /** The number of distinct states visited. */
   states: number
   violation: ModelViolation | undefined
-  /** Whether every state within the bounds was seen. */
+  /** Whether every state within the bounds was visited. */
   complete: boolean
 }
 
 /**
- * Looks at every state that can be reached, the nearest first, so that the first violation has the shortest trace.
- * Ends at a violation, when nothing new can be reached, or after `maxStates`.
+ * Searches all reachable states breadth-first, so that the first violation found has the shortest trace. Stops at a
+ * violation, when there are no new states, or after `maxStates`.
  */
 export function search<State>(world: StateSpace<State>, maxStates = Number.POSITIVE_INFINITY): ModelSearchResult {
   const seen = new Set([world.nameOf(world.first)])

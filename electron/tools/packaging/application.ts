@@ -37,7 +37,7 @@ export async function copyApplication(folder: string, os: NodeJS.Platform, cpu: 
   await rm(join(folder, 'package-lock.json'))
 }
 
-/** On Windows, `npm` is a script that only a shell can start, so this prefers the one that runs `npm run package`. */
+/** On Windows, `npm` is a script that needs a shell, so prefer the npm entry point that is running `npm run package`. */
 function npm(args: string[], cwd: string): Promise<string> {
   const script = process.env.npm_execpath
   return script?.endsWith('npm-cli.js')

@@ -9,7 +9,7 @@ import { sandboxHelper, testMark } from './linux'
 
 export const debianArch = process.arch === 'x64' ? 'amd64' : process.arch
 
-/** Makes a Debian package of a laid-out folder, and uses the folder up. */
+/** Builds a Debian package from a staged folder, consuming the folder. */
 export async function makeDeb(folder: string, file: string, compression = ['-Zxz', '-z2']): Promise<void> {
   const root = `${folder}-deb`
   const installed = join(root, 'opt', programName)
@@ -24,7 +24,8 @@ export async function makeDeb(folder: string, file: string, compression = ['-Zxz
   const sizeKiB = Number.parseInt(await runTool('du', ['-sk', root]), 10)
   await writeFile(join(root, 'DEBIAN/control'), control(sizeKiB, existsSync(join(installed, testMark))))
   await runTool('chmod', ['-R', 'u=rwX,go=rX', root])
-  // Where users may not make namespaces, Chromium builds its sandbox with this program, which must run as root.
+  // Where unprivileged user namespaces are disabled, Chromium creates its sandbox with this helper, which must run as
+  // root.
   await chmod(join(installed, sandboxHelper), 0o4755)
   await runTool('dpkg-deb', ['--root-owner-group', ...compression, '--build', root, file], {
     timeoutMs: 1_800_000,
@@ -38,12 +39,12 @@ const depends = [
   'libc6 (>= 2.34)',
   'libstdc++6',
   'passwd',
-  // Electron's libraries. GTK brings the others along.
+  // Electron's libraries. GTK pulls in the rest.
   ...['libgtk-3-0', 'libasound2', 'libcups2'].map(renamed),
   'libgbm1',
   'libnss3',
   'libudev1',
-  // It opens documents with this, and the browser if it must.
+  // Used to open documents and, if necessary, the browser.
   'xdg-utils',
 ]
 

@@ -18,7 +18,10 @@ export async function runtimeOf(program: string): Promise<Runtime> {
   return { folder, version: (await readFile(join(folder, 'version'), 'utf8')).trim().replace(/^v/, '') }
 }
 
-/** Only the Electron that package.json names may reach a venue. conda-forge's is older, and built for another program. */
+/**
+ * Only the Electron version in package.json may be shipped to a venue. The conda-forge build is older and made for
+ * another program.
+ */
 export const isForTests = (runtime: Runtime | undefined): boolean =>
   runtime !== undefined && runtime.version !== shippedElectron
 
@@ -27,20 +30,20 @@ interface Packing {
   application: string
   platform: NodeJS.Platform
   cpu: string
-  /** Without one, electron-builder downloads it. */
+  /** If omitted, electron-builder downloads it. */
   runtime?: Runtime | undefined
   /** A folder whose contents are installed beside the program. */
   extras?: string | undefined
 }
 
 /**
- * Packs the application with Electron and sets the fuses. The target is the platform's in electron-builder.config.ts.
- * @returns the folder with the results
+ * Packages the application with Electron and sets the fuses, using the platform's target in electron-builder.config.ts.
+ * @returns the output folder
  */
 export async function packDesktop({ application, platform, cpu, runtime, extras }: Packing): Promise<string> {
   const output = `${application}-packed`
   const config: Configuration = {
-    // electron-builder changes the configuration that it gets.
+    // electron-builder mutates the configuration passed to it.
     ...structuredClone(configuration),
     directories: { output, buildResources: inProject('resources/icons') },
     extraFiles: extras ? [{ from: extras, to: '.' }] : [],

@@ -13,9 +13,9 @@ import { patiently } from '../testing/packages/user'
 import { describeOnWindows, startTill } from '../testing/wine'
 import { inProject } from './application'
 
-// Wine has no firewall, and keeps neither a task's trigger nor its command. So this test sees what the installer asks of
-// netsh and which definition it registers, and runs that definition's command itself.
-describeOnWindows('the installer’s own logic, around the contents of the zip', windows => {
+// Wine has no firewall and does not store a scheduled task's trigger or command. This test therefore checks the
+// installer's netsh calls and the task definition it registers, and runs the task's command directly.
+describeOnWindows('the installer logic, using the contents of the zip as its payload', windows => {
   const installed = 'C:\\Program Files\\TickETCD Box Office'
   const program = `${installed}\\runtime\\node.exe`
   const command = [program, `${installed}\\out\\main\\command.js`]
@@ -78,7 +78,7 @@ describeOnWindows('the installer’s own logic, around the contents of the zip',
     await compile('recording-netsh.nsi', 'C:\\windows\\system32\\netsh.exe')
   })
 
-  it('installs, sells, starts the node at boot, updates beside it, and uninstalls without touching the data', async () => {
+  it('installs, sells, starts the node at boot, updates while it is running, and uninstalls without touching the data', async () => {
     const rule = 'rule name="TickETCD Box Office" dir=in'
     const keepRule = `set ${rule} new program="${program}"`
     expect(await install()).toBe(0)
@@ -97,7 +97,7 @@ describeOnWindows('the installer’s own logic, around the contents of the zip',
     await writeFile(windows.path(entry), 'start "the entry of 0.11.0" /min')
     const invite = ['invite', '--keeps-data', '--address', '127.0.0.1', '--data-dir', dataDir]
     expect(await windows.run([...command, ...invite])).toMatchObject({ status: 0 })
-    // A till with a window asks this itself.
+    // A till that has a window sends this request automatically.
     const { line, folder } = await keeper()
     await line.ask('stay').finally(line.close)
     await expect.poll(() => readFile(windows.path(entry), 'utf8'), patiently).toContain(program)
@@ -110,7 +110,7 @@ describeOnWindows('the installer’s own logic, around the contents of the zip',
     expect(await windows.inspect(await boot())).toEqual({ program, hasConsole: false })
 
     await writeFile(windows.path(`${installed}\\of the old version`), '')
-    // On a busy computer the node may stop later than the installer waits, and a user would then try again.
+    // On a busy computer the installer may time out before the node stops, so retry as a user would.
     await expect.poll(install, patiently).toBe(0)
     expect(exists(`${installed}\\of the old version`)).toBe(false)
     expect((await readRecord(folder))?.lastRun?.isClean).toBe(true)
@@ -126,7 +126,7 @@ describeOnWindows('the installer’s own logic, around the contents of the zip',
     expect(await firewallCalls()).toEqual([`delete rule name=all program="${program}"`])
     expect([installed, task, shortcut].filter(exists)).toEqual([])
 
-    // The user's own entry removes itself at the next sign-in.
+    // The per-user Startup entry removes itself at the next sign-in.
     await windows.run(['cmd', '/c', entry])
     expect(await entries()).toEqual([])
     const audit = await windows.run(windows.command('audit', '--json', '--data-dir', dataDir))

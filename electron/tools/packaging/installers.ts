@@ -6,7 +6,10 @@ import { inProject } from './application'
 import { packDesktop } from './desktop'
 import { addOfficialEtcd } from './official-etcd'
 
-/** Makes electron-builder's installer for Windows or macOS of a laid-out application. It downloads their Electron. */
+/**
+ * Builds a Windows or macOS installer from a staged application with electron-builder, which downloads Electron for that
+ * platform.
+ */
 export async function makeInstaller(
   application: string,
   file: string,
@@ -30,7 +33,8 @@ async function windowsExtras(folder: string, cpu: string): Promise<string> {
     process.env.TICKETCD_ETCD_MIRROR || releaseBaseUrl,
   )
   await cp(inProject('resources/package/installer', `${programName}.cmd`), join(folder, `${programName}.cmd`))
-  // etcd's archive lacks the text of its licence, Apache 2.0, which is also TypeScript's.
+  // etcd's archive does not include its licence text. TypeScript uses the same licence, Apache 2.0, so copy it from
+  // there.
   await cp(inProject('node_modules/typescript/LICENSE.txt'), join(folder, runtimeFolder, 'LICENSE-etcd.txt'))
   return folder
 }

@@ -12,18 +12,18 @@ import { layOutWindows, makeZip } from './windows'
 
 export interface PackageKind {
   fileName: string
-  /** The systems that can make it. */
+  /** The platforms that can build this package. */
   madeOn: NodeJS.Platform[]
   /** The platform whose tills update themselves from this file. */
   updates?: string
-  /** Unless it is asked for by name, the command succeeds without it. */
+  /** Failing to build it is an error only if it was requested by name. */
   isOptional?: boolean
   make(file: string): Promise<void>
 }
 
 /**
- * The packages, in the order in which they are made. Those of one system share a laid-out folder in `work`.
- * @param allowsAnyElectron the Linux packages may get another Electron than the one that we ship
+ * The packages, in build order. Packages for the same platform share a staging folder in `work`.
+ * @param allowsAnyElectron lets the Linux packages use a different Electron version from the one we ship
  */
 export function kindsIn(work: string, allowsAnyElectron: boolean): Record<string, PackageKind> {
   const laidOut = (system: string, layOut: (folder: string) => Promise<void>) => {
@@ -55,7 +55,7 @@ export function kindsIn(work: string, allowsAnyElectron: boolean): Record<string
     },
     exe: {
       fileName: `${named}-windows-x64-setup.exe`,
-      // On Linux, electron-builder needs Wine for it.
+      // On Linux, electron-builder needs Wine to build this.
       madeOn: ['win32', 'linux'],
       isOptional: process.platform !== 'win32',
       make: async file => makeInstaller(await windows(), file, 'win32', 'x64'),
@@ -68,7 +68,7 @@ export function kindsIn(work: string, allowsAnyElectron: boolean): Record<string
   }
 }
 
-/** The Electron that `npm start` runs. Where that has none which can start, electron-builder tries its own download. */
+/** The Electron that `npm start` uses. If there is no working one, electron-builder tries to download its own. */
 async function linuxElectron(allowsAny: boolean) {
   const found = await obtainElectron()
   const runtime = typeof found === 'string' ? undefined : await runtimeOf(found.command)

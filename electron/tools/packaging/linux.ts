@@ -11,10 +11,10 @@ import { isForTests, packDesktop, type Runtime, shippedElectron } from './deskto
 
 export const sandboxHelper = join(desktopFolder, 'chrome-sandbox')
 
-/** The file that marks a package which no venue may get. */
+/** The file that marks a package as not for distribution to venues. */
 export const testMark = 'FOR-TESTS-ONLY.txt'
 
-/** Fills `folder` with everything that a Linux computer needs. It gets the Node and the etcd that the tests run on. */
+/** Fills `folder` with everything that a Linux computer needs, including the same Node and etcd that the tests use. */
 export async function layOutLinux(folder: string, electron: Runtime | undefined): Promise<void> {
   const etcd = await obtainEtcd({ cacheDir: defaultCacheDir(), log: noLog })
   if (etcd.belowFloor)
@@ -43,9 +43,9 @@ async function addDesktop(folder: string, runtime: Runtime | undefined): Promise
   const output = await packDesktop({ application: folder, platform: 'linux', cpu: process.arch, runtime })
   const desktop = join(folder, desktopFolder)
   await rename(join(output, `linux${process.arch === 'x64' ? '' : `-${process.arch}`}-unpacked`), desktop)
-  // electron-builder leaves Electron's sample application in a runtime that it has not downloaded itself.
+  // electron-builder does not remove Electron's default app from a runtime that it did not download.
   await rm(join(desktop, 'resources/default_app.asar'), { force: true })
-  // The native libraries take 100 MB, so Electron uses those of the package's Node.
+  // The native libraries take up 100 MB, so Electron shares them with the package's Node.
   const native = join(desktop, 'resources/app.asar.unpacked/node_modules')
   await rm(native, { recursive: true })
   await symlink(relative(dirname(native), join(folder, 'node_modules')), native)
@@ -76,7 +76,7 @@ function firstFile(...paths: string[]): string {
   return found
 }
 
-/** Leaves the sandbox's helper out: it is of use only if root owns it, and it would hide the one that a .deb has installed. */
+/** Omits the sandbox helper, which only works when owned by root and would shadow the one installed by a .deb. */
 export async function makeTarball(folder: string, file: string, compression = ['--gzip']): Promise<void> {
   const flags = [...compression, '--owner=0', '--group=0', `--exclude=${sandboxHelper}`]
   await runTool('tar', ['-cf', file, ...flags, '-C', dirname(folder), basename(folder)])

@@ -26,7 +26,10 @@ async function make({ fileName, madeOn, make }: PackageKind) {
   return { name, sha256: await sha256Of(file), size: (await stat(file)).size }
 }
 
-/** Makes what it can, and ends with a line for each package. @returns whether all that this computer owes was made */
+/**
+ * Builds as many packages as possible, then prints a summary line for each. @returns whether all the packages required of
+ * this computer were built
+ */
 async function makeAll(kinds: Record<string, PackageKind>): Promise<boolean> {
   const archives: Release['archives'] = {}
   const sums: string[] = []

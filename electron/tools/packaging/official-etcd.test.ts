@@ -9,7 +9,7 @@ import { zipSync } from 'fflate'
 import { expect, it, onTestFinished } from 'vitest'
 import { addOfficialEtcd } from './official-etcd'
 
-it('packs etcd’s programs only from the archive with the pinned checksum', async () => {
+it('packages the etcd binaries only from the archive with the pinned checksum', async () => {
   const names = ['etcd.exe', 'etcdutl.exe', 'etcdctl.exe', 'README.md']
   const archive = zipSync(Object.fromEntries(names.map(name => [`etcd-v3/${name}`, Buffer.from(name)])))
   const server = createServer((_, answer) => answer.end(archive)).listen(0, '127.0.0.1')

@@ -5,8 +5,8 @@ import { download } from '../../cluster/etcd/local/obtain/download'
 import type { ReleaseArchive } from '../../cluster/etcd/local/obtain/release-archive'
 
 /**
- * Puts the programs of etcd's official release for Windows into `folder`. No etcd of this computer is ever packed instead.
- * @throws if the archive is not the one whose checksum is pinned
+ * Puts the binaries from etcd's official Windows release into `folder`. Never falls back to a locally installed etcd.
+ * @throws if the archive does not match the pinned checksum
  */
 export async function addOfficialEtcd(
   folder: string,

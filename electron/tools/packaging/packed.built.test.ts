@@ -52,13 +52,13 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
     thisRelease = await offer(laidOut, version)
     await makeDeb(laidOut, join(folder, 'packed.deb'), ['-Znone'])
     await run('dpkg-deb', ['-x', 'packed.deb', 'root'], { cwd: folder })
-    // The tests press real keys, which no other test's window may get.
+    // These tests send real key presses, which must not reach other tests' windows.
     const own = await startVirtualDisplay()
     display = own?.env ?? {}
     return own?.stop
   })
 
-  it('have Electron with its fuses and its sandbox’s helper, in 700 MB, and a mark if it is not the one that we ship', async () => {
+  it('include Electron with its fuses and sandbox helper, fit in 700 MB, and are marked if it is not the version we ship', async () => {
     const program = await readFile(installed('desktop', programName))
     // https://github.com/electron/fuses
     const mark = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX'
@@ -78,7 +78,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
   })
 
   it.skipIf(!hasOldPackage)(
-    'update a package of 0.10.0, whose user then sells, exports and backs up in the new window (not in a shallow clone)',
+    'update a 0.10.0 package, after which the user can sell, export and back up in the new window (not in a shallow clone)',
     async () => {
       await copyOldPackage(join(folder, 'old'))
       const ada = await user('ada', join(folder, 'old', programName))
@@ -90,7 +90,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
 
       const { page, commandLine, pageStatus } = await till.nextDesktop()
       expect(commandLine).toContain(join(ada.dataDir, 'versions', version, 'desktop', programName))
-      // The page runs as an ordinary user, with a filter on its system calls, in a namespace of its own.
+      // The renderer runs as an unprivileged user, with a system call filter, in its own namespace.
       for (const line of [/^Uid:\t[1-9]/m, /^Seccomp:\t2$/m, /^NSpid:\t\d+\t\d+/m])
         expect(pageStatus).toMatch(line)
 
@@ -128,7 +128,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
     },
   )
 
-  it('install an update in the window, restart as that version, and go back when its folder is deleted', async () => {
+  it('install an update from the window, restart into that version, and roll back when its folder is deleted', async () => {
     const bob = await user('bob')
     const newer = join(folder, 'newer', programName)
     await linkAsVersion(installed(), newer, '99.0.0')
@@ -157,7 +157,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
     expect(await bob.ask('--version')).toBe(version)
   })
 
-  it('sell, report, draw a ticket, back up and restart without Electron, and open the browser where it cannot start', async () => {
+  it('sell, report, render a ticket, back up and restart without Electron, and fall back to the browser if it cannot start', async () => {
     const broken = join(folder, 'broken', programName)
     await linkAsVersion(installed(), broken, version)
     await rm(join(broken, 'desktop/libffmpeg.so'))
@@ -198,7 +198,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
       stderr: expect.stringContaining('--dmeo'),
     })
 
-    // Another till of this user has unpacked the update already.
+    // Simulate another of this user's tills having already unpacked the update.
     const update = join(cleo.dataDir, 'versions/99.0.0')
     await ownFolder(update)
     await linkAsVersion(broken, update, '99.0.0')
@@ -216,7 +216,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
     expect(till.said()).not.toContain('Electron')
   })
 
-  it('refuse the data folder of a newer package in words, and leave it alone', async () => {
+  it('reject a data folder from a newer package with an explanation, and leave it untouched', async () => {
     const eve = await user('eve')
     await ownFolder(eve.dataDir)
     await writeFile(join(eve.dataDir, 'terminal.json'), '{"v":99}')
@@ -225,7 +225,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
   })
 })
 
-/** Accepts the name that the system's save dialog proposes. Without a window manager, nothing gives it the keyboard. */
+/** Accepts the default name in the system's save dialog. Without a window manager, the dialog has to be focused explicitly. */
 async function pressSave(display: Record<string, string>): Promise<void> {
   const focus = 'search --onlyvisible --name ^Save windowfocus --sync mousemove --window %1 300 26'
   const args = `${focus} key --window 0 alt+s`.split(' ')
@@ -233,7 +233,7 @@ async function pressSave(display: Record<string, string>): Promise<void> {
 }
 
 it.skipIf(process.platform === 'win32')(
-  'npm’s tarball gives a command with subcommands (Windows needs a shell for npm)',
+  'the npm tarball provides a command with subcommands (Windows needs a shell for npm)',
   async () => {
     await run('npm', ['pack', '--pack-destination', folder], { cwd: inProject() })
     const tarball = join(folder, `${programName}-${version}.tgz`)

@@ -5,10 +5,11 @@ import { runtimeFolder } from '../../platform/installation'
 import { runTool } from '../../platform/os/run-tool'
 import { copyApplication, inProject } from './application'
 
-/** What is taken from conda-forge, and where it goes. */
+/** The packages fetched from conda-forge, and where they are installed. */
 const fetched = [
   { name: 'nodejs', version: '22.22.2', files: ['node.exe'], licence: 'LICENSE', into: runtimeFolder },
-  // The password library needs Microsoft's C runtime. A fresh Windows lacks it, and installing it takes an administrator.
+  // The password library needs Microsoft's C runtime, which a fresh Windows installation lacks and only an administrator
+  // can install.
   {
     name: 'vc14_runtime',
     version: '14',
@@ -18,7 +19,7 @@ const fetched = [
   },
 ]
 
-/** Fills `folder` with everything that a Windows computer needs, except etcd, which the first start downloads. */
+/** Fills `folder` with everything that a Windows computer needs except etcd, which is downloaded on first start. */
 export async function layOutWindows(folder: string): Promise<void> {
   const from = `${folder}-fetched`
   const source = ['--override-channels', '-c', 'conda-forge', '--platform', 'win-64', '--no-deps']

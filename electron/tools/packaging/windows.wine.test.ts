@@ -10,7 +10,7 @@ describeOnWindows('the zip for Windows', windows => {
   const inPackage = (name: string) => `${windows.packageFolder}\\${name}`
   const appData = `${windows.userFolder}\\AppData\\Roaming`
 
-  it('has koffi’s library for Windows without its sources, and no etcd', async () => {
+  it('includes koffi’s Windows library without its sources, and does not include etcd', async () => {
     const files = await readdir(windows.path(windows.packageFolder), { recursive: true })
     expect(files.filter(file => /koffi\.node$/.test(file))).toEqual([expect.stringContaining('win32_x64')])
     expect(files.filter(file => /koffi\/(doc|.*\.cc)$|etcd(utl)?\.exe$/.test(file))).toEqual([])
@@ -24,7 +24,7 @@ describeOnWindows('the zip for Windows', windows => {
   })
 
   it('starts from the menu without PowerShell, and leaves no console open', async () => {
-    // A till that waits for a cluster elsewhere starts no nodes.
+    // A till that is waiting for an external cluster does not start any nodes.
     const elsewhere = createServer(socket => socket.destroy()).listen(0, '127.0.0.1')
     onTestFinished(() => void elsewhere.close())
     await once(elsewhere, 'listening')
@@ -39,10 +39,10 @@ describeOnWindows('the zip for Windows', windows => {
     await windows.restart()
   })
 
-  it('runs an update and its etcd with the installed node.exe, which the firewall knows, also after 0.11.0', async () => {
+  it('runs an update and its etcd with the installed node.exe that the firewall allows, even when updating from 0.11.0', async () => {
     const update = `${appData}\\TickETCD Box Office\\versions\\99.0.0`
     await linkAsVersion(windows.path(windows.packageFolder), windows.path(update), '99.0.0')
-    // Wine would take two links to one file for the same program.
+    // Wine would treat two links to the same file as the same program.
     await rm(windows.path(`${update}\\runtime\\node.exe`))
     await copyFile(windows.path(inPackage('runtime\\node.exe')), windows.path(`${update}\\runtime\\node.exe`))
     await rename(
@@ -52,7 +52,7 @@ describeOnWindows('the zip for Windows', windows => {
     const script = `${update}\\out\\main\\command.js`
     const starts = [
       { command: windows.command(), env: {} },
-      // This is how the command of 0.11.0 starts an update.
+      // This is how the 0.11.0 command starts an update.
       {
         command: [`${update}\\runtime\\node.exe`, script],
         env: { TICKETCD_HANDED_OVER: '1', WINEPATH: inPackage('runtime') },

@@ -5,13 +5,13 @@ import type { ApiTill } from './api-tills'
 import { makeKey, newEvent, programAt } from './api-venue'
 import { inDays } from './performances'
 
-/** The card payment for so many of a shop's tickets. */
+/** The card payment for `count` shop tickets. */
 export const paid = (count: number) => ({ payments: [{ method: 'card', amountMinor: count * 9_00 }] })
 
-/** A key for selling, with an event of standing places that no other test sells. */
+/** Creates an API key for selling, and a standing event that no other test uses. */
 export async function openShop({ admin, api }: ApiTill, capacity = 30) {
   const { areas, ticketTypes, ...event } = newEvent('A Talk')
-  // Well before the longest reservation would end.
+  // Well before the longest possible reservation would expire.
   const start = inDays(20)
   const made = await programAt(api, await makeKey(admin, 'make-events', newId()))('POST /events', {
     ...event,
@@ -36,7 +36,7 @@ export async function openShop({ admin, api }: ApiTill, capacity = 30) {
       expect(status, text).toBe(200)
       return body
     },
-    /** Resolves when the cancellation has reached every order. */
+    /** Resolves when the cancellation has been applied to every order. */
     async cancelEvent() {
       await admin.events.cancel({ eventId })
       await expect

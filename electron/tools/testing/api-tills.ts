@@ -13,18 +13,21 @@ const chief = { username: 'ines', password: 'lighthouse-7' }
 
 export interface ApiTill {
   running: TestApp
-  /** A page at which an admin is signed in. */
+  /** A page with an admin signed in. */
   admin: TerminalClient
   api: string
 }
 
-/** The small venue with a till that serves the API, for all tests of the calling file. The books are audited at the end. */
+/**
+ * Sets up the small venue with a till that serves the API, shared by all tests in the calling file. The data is audited
+ * at the end.
+ */
 export function apiVenue() {
   const started: TestApp[] = []
   const venue = {
     keys: undefined as unknown as Connection,
     till: undefined as unknown as ApiTill,
-    /** @param dataDir that of a till that has closed, to start it again */
+    /** @param dataDir the data folder of a stopped till, to restart it */
     async start(dataDir?: string): Promise<ApiTill> {
       const { namespace } = venue.keys
       const running = await startApp(await workerCluster(), { namespace, ...(dataDir && { dataDir }) })

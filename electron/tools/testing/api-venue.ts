@@ -8,7 +8,7 @@ import { apiPrefix } from '#shared/api/venue-server'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 
-/** Turns a till's server on, for this computer only. @returns the address of its API */
+/** Enables a till's server, for local connections only. @returns the address of its API */
 export async function serveApi(admin: TerminalClient): Promise<string> {
   const settings = { reach: 'computer', port: 0, servesApi: true } as const
   const { addresses } = await admin.venueServer.set({ operationId: newId(), settings })
@@ -20,7 +20,7 @@ export async function makeKey(admin: TerminalClient, task: ApiTask, name: string
   return { ...key, secret }
 }
 
-/** Calls the API as a program does. Every call gets a new `Idempotency-Key`, unless one is given. */
+/** Calls the API as an external client would. Every call gets a new `Idempotency-Key`, unless one is given. */
 export const programAt =
   (api: string, { secret }: { secret: string }) =>
   async (address: string, body?: unknown, idempotencyKey = newId()) => {
@@ -62,7 +62,7 @@ export async function subscribe(api: string, { secret }: { secret: string }, pat
   }
 }
 
-/** The body that puts an event on sale: 30 standing places, at most two an order, with a price for comps. */
+/** The request body that puts an event on sale, with 30 standing places, a limit of two per order, and a comp price. */
 export const newEvent = (name: string) => ({
   status: 'on-sale',
   details: {

@@ -4,9 +4,9 @@ import { createApp } from '../../application/startup'
 import { quietLog } from './log'
 
 /*
- * The whole application in a process of its own, for tests that kill it: node --import tsx app-process.ts
- * '{"dataDir","endpoints","namespace"}'. It writes a line when it is ready, and answers each line of JSON
- * `{"call":"selling.hold","input":{…}}` with one.
+ * Runs the whole application in a separate process, for tests that kill it: node --import tsx app-process.ts
+ * '{"dataDir","endpoints","namespace"}'. It prints a line when ready, then one response line for each JSON request line
+ * such as `{"call":"selling.hold","input":{…}}`.
  */
 
 const app = createApp({ ...JSON.parse(process.argv[2] ?? '{}'), log: quietLog, version: '0.0.0-test' })

@@ -1,10 +1,10 @@
-/** Numbers of two bytes each. */
+/** Encodes numbers as two bytes each. */
 const words = (...values: number[]) => Buffer.from(Int16Array.from(values).buffer).swap16()
 const zeros = (count: number) => Array<number>(count).fill(0)
 
 /**
- * A TrueType font with one letter: a bar as high as the font's size, and `weight` thousandths of it wide.
- * Source: the OpenType specification.
+ * A TrueType font with a single glyph: a bar one em high and `weight` thousandths of an em wide. Source: the OpenType
+ * specification.
  */
 export function barFont(letter: string, weight: number): Buffer {
   const code = letter.codePointAt(0) ?? 0

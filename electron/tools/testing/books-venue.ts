@@ -11,7 +11,7 @@ import { quietLog } from './log'
 import { newSale, standing } from './terminal'
 import { smallVenue } from './venue'
 
-/* Trade at the small venue, where a standing place costs 15.00. The recital is on day 2, its encore on day 5. */
+/* Sales at the small venue, where a standing place costs 15.00. The recital is on day 2 and its encore on day 5. */
 
 const { eventId, floor } = smallVenue
 export const step = () => ({ operationId: newId() })
@@ -26,9 +26,9 @@ type BooksVenue = Awaited<ReturnType<typeof startDrawerVenue>> & {
   days: string[]
   schedule(id: string, day: number): Promise<unknown>
   books<T>(work: (read: ReportReader) => Promise<T>): Promise<T>
-  /** For each of these days, the sum booked on each account, with its tax rate if it has one. */
+  /** For each of these days, the amount posted to each account, with its tax rate if any. */
   booked(...days: number[]): Promise<Record<string, number>[]>
-  /** For each of these days: tickets, gift cards, deposits and money due back. */
+  /** The liabilities on each of these days: tickets, gift cards, deposits and refunds due. */
   owed(...days: number[]): Promise<unknown[][]>
   basket(count: number, id?: string): Promise<ReturnType<typeof newSale>>
 }
@@ -66,7 +66,7 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenu
   await page.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: needsShifts } })
   await drawersWhen(page, now => now.rules.isRequired === needsShifts)
 
-  /** Reads a copy that is built anew, as for a venue that has just updated. */
+  /** Reads a reporting copy built from scratch, as it would be for a venue that has just updated. */
   const books = <T>(work: (read: ReportReader) => Promise<T>) =>
     withCopyNow(keys, quietLog, ({ store }) =>
       work((name, n) =>

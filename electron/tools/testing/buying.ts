@@ -3,7 +3,7 @@ import type { NewCustomer } from '#shared/customers/contract'
 import { cash, newSale, seats, standing, type TestTerminal } from './terminal'
 import { smallVenue } from './venue'
 
-/** Makes a customer at a till. @returns the username */
+/** Creates a customer at a till. @returns the username */
 export async function newCustomerAt(till: TestTerminal, customer: Omit<NewCustomer, 'username'>) {
   return (await till.customers.create(till.seller, { username: newId(), ...customer })).username
 }
@@ -15,21 +15,21 @@ export function sellStanding({ selling, seller }: TestTerminal, count: number) {
   return selling.sellAtOnce(seller, { ...sale, expectedMinor })
 }
 
-/** Holds seats of the small venue. @returns the sale's ids, and what it costs */
+/** Holds seats in the small venue. @returns the sale's ids and total */
 export async function holdSeats({ selling, seller }: TestTerminal, ...slots: number[]) {
   const sale = newSale()
   await selling.hold(seller, { ...sale, wanted: seats(...slots) })
   return { ...sale, amountMinor: slots.length * smallVenue.hall.adultMinor }
 }
 
-/** Sells seats of the small venue for cash. @returns the ids for a step on that order */
+/** Sells seats in the small venue for cash. @returns the ids for a step on that order */
 export async function sellSeats(till: TestTerminal, ...slots: number[]) {
   const { amountMinor, ...sale } = await holdSeats(till, ...slots)
   await till.selling.commit(till.seller, { ...sale, payments: cash(amountMinor) })
   return { orderId: sale.orderId, operationId: newId() }
 }
 
-/** The three ways in which somebody gets a seat of the small venue. */
+/** The three ways to get a seat in the small venue. */
 export function buyingAt({ selling, seller }: TestTerminal) {
   const payments = cash(smallVenue.hall.adultMinor)
   const soon = new Date(Date.now() + 86_400_000).toISOString()

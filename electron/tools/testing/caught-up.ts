@@ -13,14 +13,14 @@ export async function caughtUp(connection: Connection, follower: Follower): Prom
 }
 
 /**
- * Stands in for a till's heartbeat while `reached` waits for a revision. That revision may belong to another test's
- * namespace, in which a lease has run out. The watch never brings it, so this writes a key and removes it again.
+ * Simulates a till's heartbeat while `reached` waits for a revision. That revision may come from a lease expiring in
+ * another test's namespace, in which case the watch never delivers it, so this writes and then deletes a key.
  */
 export async function withHeartbeat(connection: Connection, reached: Promise<void>): Promise<void> {
   const isReached = reached.then(() => true)
   while (!(await Promise.race([isReached, delay(3_000, false, { ref: false })]))) {
     const key = keyspace.step.key(newId())
-    // A test may have cut this connection. Whoever waits learns that from `reached`.
+    // A test may have cut this connection. The caller finds out through `reached`.
     for (const op of [put(key, keyspace.step.encode({ terminalId: 'T00', n: 1 })), remove(key)])
       await connection.txn({ compare: [], success: [op] }).catch(() => {})
   }

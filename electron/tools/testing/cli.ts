@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { runCli } from '../../hosts/cli/run'
 import { checkoutCommands } from '../checkout-commands'
 
-/** What a command answered: its status, and the lines of both streams. */
+/** A command's exit status, and the lines it wrote to stdout and stderr. */
 export interface CliResult {
   status: number
   out: string[]
@@ -20,7 +20,7 @@ export async function answerOf(args: readonly string[], stop = new AbortControll
 export const manual = () =>
   readFileSync(new URL('../../../docs/reference/command-line.md', import.meta.url), 'utf8')
 
-/** The outermost keys of the JSON line that the manual promises for a command. */
+/** The top-level keys of a command's JSON output, as documented in the manual. */
 export function documentedKeys(command: string): string[] {
   const [, line = ''] = new RegExp(`^\\| \`${command}\` \\| \`\\{(.*?)\\}\``, 'm').exec(manual()) ?? []
   return line.replace(/:(\[[^\]]*\]|\{[^}]*\})/g, '').match(/\w+/g) ?? []

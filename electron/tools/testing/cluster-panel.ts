@@ -16,7 +16,7 @@ import { eventually } from './patience'
 
 export const by = { username: 'ines' }
 
-/** A till's panel of the cluster, without the rest of the till. */
+/** Opens a till's cluster panel without the rest of the till. */
 export function openPanel(
   cluster: TestCluster,
   terminalId = 'T01',
@@ -67,7 +67,7 @@ export const untilKnown = ({ panel }: ReturnType<typeof openPanel>, nodes: numbe
   eventually(() => expect(panel.state().nodes.filter(({ answers }) => answers)).toHaveLength(nodes))
 
 export const trail = {
-  /** Expects the task and its user in the audit trail. */
+  /** Asserts that the audit trail records the task and its user. */
   async has({ connection }: ReturnType<typeof openPanel>, action: string, detail: object) {
     await eventually(async () => {
       const { kvs } = await connection.range(keyspace.audit.prefix('T01'), 'audit:U')

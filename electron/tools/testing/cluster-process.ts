@@ -1,6 +1,6 @@
 /**
- * A process that runs the embedded cluster of the data folder it is given, for tests that kill it. Its one line on
- * stdout says what runs.
+ * Runs the embedded cluster for the given data folder, for tests that kill the process. It prints one line to stdout
+ * describing what is running.
  */
 
 import { defaultCacheDir } from '../../cluster/data-folder'

@@ -14,17 +14,18 @@ export interface TestCluster extends AsyncDisposable {
   readonly local: LocalCluster
   /** A new connection, closed with the cluster. Default: a fresh namespace, seed `T01`, the cluster's endpoints. */
   connection(namespace?: string, options?: Partial<Pick<ConnectOptions, 'seed' | 'endpoints'>>): Connection
-  /** A namespace that no other test has. */
+  /** A namespace that no other test uses. */
   freshNamespace(): string
-  /** Ends every connection that was asked for so far. */
+  /** Closes every connection opened so far. */
   closeConnections(): void
 }
 
 /**
  * Starts real etcd processes in an empty folder: `await using cluster = await startCluster({ nodes: 3 })`.
- * @param options.under where that folder is made
- * @param options.prepare may fill the folder before the nodes start
- * @param options.fixedQuotaBytes a script around etcd holds the quota there, whatever a start asks for
+ * @param options.under the parent of that folder
+ * @param options.prepare can populate the folder before the nodes start
+ * @param options.fixedQuotaBytes pins the quota with a wrapper script around etcd, overriding the value requested at
+ * start-up
  */
 export async function startCluster(
   options: {

@@ -5,7 +5,7 @@ import type { TestProject } from 'vitest/node'
 
 declare module 'vitest' {
   export interface ProvidedContext {
-    /** Where the nodes of the test workers keep their data; it goes when the last worker is gone. */
+    /** The data folder for the test workers' nodes. It is deleted after the last worker exits. */
     clustersFolder: string
   }
 }
@@ -13,6 +13,6 @@ declare module 'vitest' {
 export async function setup({ provide }: TestProject): Promise<() => Promise<void>> {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-tests-'))
   provide('clustersFolder', folder)
-  // A node that is just ending may still write.
+  // A node that is shutting down may still be writing.
   return () => rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 })
 }

@@ -10,7 +10,7 @@ import { promisify } from 'node:util'
 
 const programs = ['/usr/sbin/cupsd', '/usr/sbin/lpadmin', '/usr/bin/lp', '/usr/bin/pdftoppm']
 
-/** Why no test can print through CUPS here, if none can. */
+/** The reason CUPS tests cannot run here, or undefined if they can. */
 export const withoutCups = programs.every(existsSync)
   ? undefined
   : 'needs the Debian packages cups-daemon, cups-client and poppler-utils'
@@ -18,12 +18,12 @@ export const withoutCups = programs.every(existsSync)
 /** A job that has reached a printer. */
 export interface PrintedJob {
   printer: string
-  /** What CUPS told the printer about it. */
+  /** The job options that CUPS passed to the printer. */
   options: string
   bytes: Buffer
 }
 
-/** A printer's description: it takes PDF as it comes, on paper of any size. */
+/** The PPD for a printer that accepts PDF unchanged, on any paper size. */
 const description = `*PPD-Adobe: "4.3"
 *LanguageEncoding: ISOLatin1
 *ModelName: "Tray"
@@ -43,7 +43,7 @@ const description = `*PPD-Adobe: "4.3"
 *ParamCustomPageSize Height: 2 points 36 9000
 `
 
-/** The printers' cable. It puts each job into the tray, unless the file `mood` says that the printer cannot. */
+/** The CUPS backend. It writes each job to the tray, unless the `mood` file specifies a printer fault. */
 const backend = (root: string) => `#!/bin/sh
 while grep -qs empty '${root}/mood'; do echo 'STATE: +media-empty-error' >&2; sleep 0.1; done
 echo 'STATE: -media-empty-error' >&2
@@ -52,7 +52,7 @@ cat "\${6:--}" > "${root}/tray/$1.job"
 echo "$PRINTER $5" > "${root}/tray/$1.part" && mv "${root}/tray/$1.part" "${root}/tray/$1.txt"
 `
 
-/** Both test runners use this file, so it cannot poll with the `expect` of either. */
+/** Both test runners use this file, so it cannot poll with either runner's `expect`. */
 async function untilItWorks(work: () => Promise<void>): Promise<void> {
   for (const deadline = performance.now() + 30_000; ; await delay(50))
     try {
@@ -62,7 +62,7 @@ async function untilItWorks(work: () => Promise<void>): Promise<void> {
     }
 }
 
-/** Starts a real CUPS with these printers. It listens only on a socket in its own folder, and announces nothing. */
+/** Starts a real CUPS server with these printers. It listens only on a socket in its own folder and does not advertise them. */
 export async function startCups(printers: Record<string, string>) {
   const root = await mkdtemp(join(tmpdir(), 'cups-'))
   const at = (name: string) => join(root, name)
@@ -89,7 +89,7 @@ export async function startCups(printers: Record<string, string>) {
   for (const name of ['.', 'backend', 'backend/tray']) await chmod(at(name), 0o755)
   await chmod(at('tray'), 0o777)
 
-  // Without the system's bus, neither CUPS nor the till asks Avahi for printers in the network.
+  // Without the system bus, neither CUPS nor the till queries Avahi for network printers.
   const env = { CUPS_SERVER: at('socket'), DBUS_SYSTEM_BUS_ADDRESS: `unix:path=${at('no-bus')}` }
   const options = { env: { ...process.env, ...env } }
   const server = spawn('/usr/sbin/cupsd', ['-f', '-c', at('cupsd.conf'), '-s', at('cups-files.conf')], {
@@ -100,14 +100,14 @@ export async function startCups(printers: Record<string, string>) {
   const admin = async (command: string, ...args: string[]) =>
     void (await promisify(execFile)(`/usr/sbin/${command}`, args, options))
   const cups = {
-    /** For a process that is to see these printers. */
+    /** The environment for a process that should see these printers. */
     env,
-    /** Runs `lpadmin`, `cupsdisable` or another command for administrators. */
+    /** Runs `lpadmin`, `cupsdisable` or another admin command. */
     admin,
     install: (name: string) =>
       admin('lpadmin', '-p', name, '-D', printers[name] ?? name, '-E', '-v', 'tray:/', '-P', at('tray.ppd')),
     become: (mood: 'well' | 'empty' | 'broken') => writeFile(at('mood'), mood),
-    /** Waits for so many jobs. @returns all that have been printed, the oldest first */
+    /** Waits for `count` jobs. @returns all printed jobs, oldest first */
     async printed(count: number): Promise<PrintedJob[]> {
       const ids = async () =>
         (await readdir(at('tray')))

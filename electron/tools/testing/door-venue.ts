@@ -13,7 +13,7 @@ import { venueForEachTest } from './venue-for-each-test'
 
 export type DoorTestSale = { orderId: string }
 
-/** For each test of the calling file, the small venue an hour before its performance, with a till that can open doors. */
+/** For each test in the calling file, sets up the small venue an hour before its performance, with a till that can open doors. */
 export function doorVenueForEachTest(take: (till: TestTerminal, signer: Signer) => void) {
   const venue = venueForEachTest()
   const { eventId } = smallVenue
@@ -49,7 +49,7 @@ export function doorVenueForEachTest(take: (till: TestTerminal, signer: Signer) 
       .map(({ why }) => why)
       .sort()
 
-  /** These terminals have no heartbeat, and a busy computer must not make a door decide alone. */
+  /** These terminals have no heartbeat, and a slow computer must not cause a door to fall back to offline decisions. */
   async function doorAt(choice: Partial<DoorChoice> = {}, clock = systemClock) {
     await till.caughtUp()
     const door = await startDoor({ ...till, clock, waitMs: 60_000 }, { eventId, ...choice })

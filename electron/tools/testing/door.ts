@@ -17,7 +17,7 @@ import { Running } from '../../terminal/running'
 
 export type TestDoor = Awaited<ReturnType<typeof startDoor>>
 
-/** An open door with its list read, on a terminal without screens. Its background jobs have not begun. */
+/** Opens a door on a headless terminal and loads its list, without starting its background jobs. */
 export async function startDoor(
   terminal: Omit<DoorFollowOptions, 'door'> & { waitMs?: number },
   choice: Partial<DoorChoice>,
@@ -62,7 +62,7 @@ export async function enrolSigner(
   return signer
 }
 
-/** Lets an event begin in an hour, past the terminals. */
+/** Moves an event's start to an hour from now, bypassing the terminals. */
 export async function bringToTonight(
   connection: Connection,
   eventId: string,

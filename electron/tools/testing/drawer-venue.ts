@@ -27,8 +27,8 @@ export interface DrawerTill {
 }
 
 /**
- * The small venue with the rule "no cash without a shift". Its tills' clocks begin at noon, whenever the test does. Its
- * books are audited at the end.
+ * The small venue with the rule "no cash without a shift". The tills' clocks always start at noon. The data is audited at
+ * the end.
  */
 export async function startDrawerVenue({ isRaised = true } = {}) {
   const cluster = await workerCluster()
@@ -42,7 +42,7 @@ export async function startDrawerVenue({ isRaised = true } = {}) {
   return {
     keys,
     endpoint: cluster.endpoints[0] ?? '',
-    /** The business day that is so many days after the first. */
+    /** The business day `later` days after the first. */
     day: (later = 0) => new Date(Date.now() + aheadMs + later * dayMs).toISOString().slice(0, 10),
     passDays(days: number) {
       aheadMs += days * dayMs
@@ -76,7 +76,7 @@ export async function startDrawerVenue({ isRaised = true } = {}) {
   }
 }
 
-/** The first state of the drawers for which `is` holds. */
+/** Waits for the first drawer state that satisfies `is`. */
 export async function drawersWhen(page: TerminalClient, is: (state: DrawersState) => unknown) {
   for await (const state of await page.drawers.state()) if (is(state)) return state
   throw new Error('the feed ended')
@@ -113,7 +113,7 @@ export async function closeWith(page: TerminalClient, shift: ShiftMark, countedM
   return page.drawers.close({ operationId: newId(), shift })
 }
 
-/** The request of a manager who looks at the statement once it has so many tickets. */
+/** Builds a manager's settlement request, once the statement shows the given number of tickets. */
 export async function settlementAt(
   { reports }: TerminalClient,
   tickets: number,

@@ -4,7 +4,7 @@ import ts from 'typescript'
 
 const project = join(import.meta.dirname, '../../..')
 
-/** The texts in the source files of a folder: strings, and the fixed parts of templates. Keys and imports are left out. */
+/** The strings and fixed template parts in a folder's source files, excluding keys and imports. */
 function textsIn(folder: string): string[] {
   const texts: string[] = []
   const visit = (node: ts.Node): void => {
@@ -36,7 +36,7 @@ function textsIn(folder: string): string[] {
 const isComparison = (node: ts.Node) =>
   ts.isBinaryExpression(node) && /[=!]==/.test(node.operatorToken.getText())
 
-/** Leaves out quotations, SQL, initials, the platform's currency names, and words with digits, slashes or underscores. */
+/** Excludes quotations, SQL, initials, the platform's currency names, and words with digits, slashes or underscores. */
 const wordsOf = (text: string): string[] =>
   text
     .replace(/„.*?“|^SELECT .*|^[A-Z]{2}$|^[A-Z]{3} · .*|\S*[\d_/@]\S*/gs, ' ')
@@ -54,12 +54,12 @@ const english = new Set(
     .filter(word => !german.has(word) && !sameInGerman.includes(word)),
 )
 
-/** The demo's own names and descriptions, the longest first. Ids in small letters are not among them. */
+/** The demo's names and descriptions, longest first. Excludes lower-case ids. */
 const ofDemo = textsIn('resources/demo')
   .filter(text => text.length > 3 && /[A-Z ]/.test(text))
   .sort((one, other) => other.length - one.length)
 
-/** The texts that have a word which the English catalogue uses and the German one does not, each with those words. */
+/** The texts containing words that appear in the English catalogue but not the German one, each listed with those words. */
 export function untranslated(texts: readonly string[]): string[] {
   return [...new Set(texts)].flatMap(text => {
     const words = wordsOf(

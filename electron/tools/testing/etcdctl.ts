@@ -7,7 +7,7 @@ import { runTool } from '../../platform/os/run-tool'
 import { quietLog } from './log'
 
 /**
- * The folder of an `etcdctl`: it comes with etcd's releases, and on Debian in a package of its own.
+ * Finds the folder containing `etcdctl`, which ships with etcd's releases and is a separate package on Debian.
  * @param folder where that package may be unpacked
  */
 export async function folderOfEtcdctl(folder: string): Promise<string> {

@@ -6,21 +6,21 @@ import { drawPorts } from '../../cluster/etcd/local/ports'
 export type TrafficDirection = 'requests' | 'answers'
 
 export interface FaultProxy extends AsyncDisposable {
-  /** Where clients connect to instead of the target, in the target's form: `http://127.0.0.1:port`. */
+  /** The address that clients use instead of the target, in the same format: `http://127.0.0.1:port`. */
   readonly address: string
-  /** Breaks all open connections; new ones are accepted. */
+  /** Drops all open connections. New ones are still accepted. */
   cut(): void
-  /** Passes nothing on, keeps everything: bytes wait until `resume`. */
+  /** Buffers all bytes instead of forwarding them, until `resume`. */
   stall(...directions: TrafficDirection[]): void
-  /** Stalls requests at the first bytes that match, which it keeps back too. Resolves then. */
+  /** Stalls requests, starting with the first bytes that match. Resolves when the stall begins. */
   stallAt(text: RegExp): Promise<void>
-  /** Refuses new connections; open ones go on. */
+  /** Refuses new connections. Open ones are unaffected. */
   refuse(): void
-  /** Passes requests on, but drops every answer until `resume`. */
+  /** Forwards requests, but drops every response until `resume`. */
   dropNextAnswer(): void
-  /** Passes answers on this much later, in their order. */
+  /** Delays responses by this long, preserving their order. */
   delayAnswers(ms: number): void
-  /** Ends every fault. A connection that lost bytes is broken, since nothing could make sense of the rest. */
+  /** Clears all faults. A connection that lost bytes is closed, since the rest of its stream would be unparseable. */
   resume(): Promise<void>
   close(): Promise<void>
 }
@@ -29,11 +29,11 @@ interface SocketPair {
   client: Socket
   target: Socket
   lostBytes: boolean
-  /** Answers under way, oldest first. */
+  /** Delayed responses, oldest first. */
   delayed: Buffer[]
 }
 
-/** A TCP proxy on the loopback that misbehaves when told to. */
+/** A TCP proxy on loopback that injects faults on demand. */
 export async function startFaultProxy(target: string): Promise<FaultProxy> {
   const { hostname, port: targetPort, protocol } = new URL(target)
   const pairs = new Set<SocketPair>()
@@ -81,7 +81,7 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
     to.once('drain', () => from.resume())
   }
 
-  /** Whichever timer comes first passes on the oldest bytes: they keep their order when the delay changes. */
+  /** Each timer forwards the oldest bytes, so that order is preserved when the delay changes. */
   const passLater = ({ client, target: server, delayed }: SocketPair, bytes: Buffer) => {
     delayed.push(bytes)
     setTimeout(() => {
@@ -97,12 +97,12 @@ export async function startFaultProxy(target: string): Promise<FaultProxy> {
     else server.resume()
   }
 
-  // The system would lend a port of its own choice to an outgoing connection while the proxy refuses.
+  // Avoid an ephemeral port, which the system could assign to an outgoing connection while the proxy is not listening.
   const [port = 0] = await drawPorts(1)
   let server = await listen(accept, port)
   const cut = (chosen: (pair: SocketPair) => boolean = () => true) => {
     for (const pair of [...pairs].filter(chosen)) {
-      // A socket that is already closing its side cannot be reset: Node then keeps its handle, and the process, for ever.
+      // Do not reset a socket that is already half-closed. Node would leak its handle, and the process would never exit.
       if (pair.client.writableEnded) pair.client.destroy()
       else pair.client.resetAndDestroy()
       pair.target.destroy()

@@ -2,8 +2,8 @@ import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { packed, put, removePrefix } from '../../cluster/etcd/txn'
 
 /**
- * Simulates a cluster whose nodes come back with older data.
- * @returns a function that undoes every write to these keys since this call, and removes the keys on a lease
+ * Simulates a cluster whose nodes restart with older data.
+ * @returns a function that undoes every write to these keys since this call, and deletes the leased keys
  */
 export async function forgetfulFromNow(keys: Connection): Promise<() => Promise<void>> {
   const kept: KeyValue[] = []

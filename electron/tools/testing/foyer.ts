@@ -19,7 +19,7 @@ import { admin } from './printing-till'
 import { openSmallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
 
-/** One connection of the audience. `page` has all procedures of the contract. */
+/** One customer's connection. `page` exposes every procedure in the contract. */
 export interface TestKiosk {
   page: TerminalClient
   window: TerminalClient['audience']
@@ -31,14 +31,14 @@ export interface TestFoyer {
   printer: FakePrinter
   device: FakeCardTerminal
   readonly staff: TerminalClient
-  /** Lets time pass on the till's clock. */
+  /** Advances the till's clock. */
   pass(ms: number): void
   guest(origin?: Origin): TestKiosk
   restart(): Promise<void>
   [Symbol.asyncDispose](): Promise<void>
 }
 
-/** A till in the small venue with a printer and a card terminal, and pages of guests. It is audited at the end. */
+/** Starts a till in the small venue with a printer, a card terminal and customer pages. The data is audited at the end. */
 export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown>): Promise<TestFoyer> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
@@ -88,7 +88,7 @@ export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown
   }
 }
 
-/** The real clock, on which a test can let time pass at once. Every timer that is due by then fires. */
+/** A real-time clock that a test can fast-forward, firing every timer that becomes due. */
 function hurriedClock() {
   let aheadMs = 0
   const timers = new Set<{ dueAt: number; fire(): void }>()
@@ -117,13 +117,13 @@ function hurriedClock() {
   return { clock, pass }
 }
 
-/** The id of the order that a new basket with these places becomes. */
+/** Opens a basket with these places and returns the id that its order will have. */
 export async function chosen({ window }: TestKiosk, wanted: PlaceSelection[]): Promise<{ orderId: string }> {
   const { basket } = await window.choose({ wanted })
   return { orderId: basket?.orderId ?? '' }
 }
 
-/** The first state of a visit for which `is` holds. */
+/** Waits for the first visit state that satisfies `is`. */
 export async function visitWhen({ window }: TestKiosk, is: (visit: KioskVisit) => unknown): Promise<KioskVisit> {
   for await (const visit of await window.visit()) if (is(visit)) return visit
   throw new Error('the feed ended')
@@ -135,7 +135,7 @@ export async function firstOf<Item>(feed: Promise<AsyncIterable<Item>>): Promise
   throw new Error('the feed ended')
 }
 
-/** The code and the data with which a call is refused. */
+/** The code and data of a call's refusal. */
 export const refusalOf = (call: Promise<unknown>) =>
   call.then(
     () => 'answered',

@@ -30,11 +30,11 @@ export const stepOn = ({ orderId }: Pick<Order, 'orderId'>) => ({ orderId, opera
 type GoodsVenue = Awaited<ReturnType<typeof startDrawerVenue>> &
   Omit<DrawerTill, 'app'> & {
     shift: ShiftMark
-    /** The figures so far of a shift; by default, of the first. */
+    /** The running totals of a shift. Defaults to the first shift. */
     figures(shift?: ShiftMark): Promise<ShiftReportSection | undefined>
   }
 
-/** A venue that sells programmes and has 7 % of tax in its tickets. Its one till has an open shift with a float of 100. */
+/** A venue that sells programmes and whose ticket prices include 7% tax. Its only till has an open shift with a float of 100. */
 export async function startGoodsVenue({ isRaised = true } = {}): Promise<GoodsVenue> {
   const venue = await startDrawerVenue({ isRaised })
   const { selling } = keyspace.config
@@ -45,7 +45,7 @@ export async function startGoodsVenue({ isRaised = true } = {}): Promise<GoodsVe
   })
   const { manager, cashier } = await venue.start()
   await manager.codes.setArticle({ operationId: newId(), article: programme })
-  // The till shows this shift only after everything that was written before it.
+  // Once the till shows this shift, it also has all earlier writes.
   const shift = await openShift(manager, 1, 100_00)
   const figures = async (of = shift) =>
     (await manager.drawers.interim({ operationId: newId(), shift: of })).report.sections[0]

@@ -11,7 +11,7 @@ const venueId = 'house'
 export interface TestHallOptions {
   eventId: string
   rows: number
-  /** Seats of each block of a row. */
+  /** The number of seats in each block of a row. */
   blocks: readonly number[]
   /** Overrides fields of a seat. */
   change?(seat: Seat): Partial<Seat>
@@ -82,7 +82,7 @@ export async function openHall(connection: Connection, plan: TestHallOptions): P
   return revision
 }
 
-/** A wish for the best `count` seats of a hall, for adults unless `more` says otherwise. */
+/** A request for the best `count` seats in a hall, for adults unless overridden by `more`. */
 export const bestOf = (
   eventId: string,
   count: number,

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** Only root may make such a disk. */
+/** Only root can create such a disk. */
 export const mayMount = process.platform === 'linux' && process.getuid?.() === 0
 
 /** A separate disk, for nodes or other data, that a test can freeze so that writes to it block. */
@@ -24,7 +24,10 @@ export function makeDisk() {
         symlinkSync(join(mounted, name), join(dataDir, 'etcd', name))
       }
     },
-    /** Freezes the disk during `work`, and always thaws it: a node that waits for its disk cannot even be killed. */
+    /**
+     * Freezes the disk during `work`, and always thaws it afterwards, because a node blocked on disk I/O cannot even be
+     * killed.
+     */
     async whileFrozen(work: () => Promise<unknown>) {
       run('fsfreeze', '--freeze', mounted)
       try {

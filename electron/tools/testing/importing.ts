@@ -7,7 +7,7 @@ import type { keyspace } from '../../data/keyspace'
 import { startFoyer } from './foyer'
 import { workerCluster } from './worker-cluster'
 
-/** A till that is audited at the end, and the commands `import` and `export` for its venue. */
+/** Starts a till that is audited at the end, and provides the `import` and `export` commands for its venue. */
 export async function startImporting(
   answerOf: (args: string[]) => Promise<{ status: number; out: string[]; err: string[] }>,
   prepare: (keys: Connection) => Promise<unknown>,
@@ -43,7 +43,7 @@ export async function startImporting(
 }
 export type Importing = Awaited<ReturnType<typeof startImporting>>
 
-/** The performances or customers that imports have made or changed. */
+/** The performances or customers created or changed by imports. */
 export const broughtOf = async <Kind extends typeof keyspace.event | typeof keyspace.user>(
   { foyer }: Importing,
   kind: Kind,

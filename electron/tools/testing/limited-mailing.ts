@@ -15,16 +15,16 @@ import { workerCluster } from './worker-cluster'
 const hourMs = 3_600_000
 
 interface Sizes {
-  /** The guests of a performance in 26 hours, for whom tomorrow's email is too late. */
+  /** The number of customers for a performance in 26 hours, for whom an email tomorrow would be too late. */
   early: number
-  /** The guests of one in three days. */
+  /** The number of customers for a performance in three days. */
   later: number
   perDay: number
-  /** How many of them are told on the first day. */
+  /** The number of those who are notified on the first day. */
   today: number
 }
 
-/** Cancels two performances in the whole application, and follows the emails through a provider with a daily limit. */
+/** Cancels two performances using the full application, and tracks the emails through a provider with a daily limit. */
 export async function expectAllTold({ early, later, perDay, today }: Sizes) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()

@@ -22,7 +22,7 @@ import { workerCluster } from './worker-cluster'
 const note = mailKind('note', z.string())
 export const admin = { username: 'ines' }
 
-/** A clock that stands still until the test moves it. */
+/** A clock that is frozen until the test advances it. */
 function standingClock(): Clock & { pass(ms: number): void } {
   let nowMs = Date.now()
   const timers = new Set<{ atMs: number; callback(): void }>()
@@ -43,12 +43,12 @@ function standingClock(): Clock & { pass(ms: number): void } {
 }
 
 interface MailTillOptions {
-  /** For a till that starts again. */
+  /** Set this when restarting a till. */
   terminalId?: string
   secrets?: SecretStore
   letter?: Partial<EmailContent>
   silenceMs?: number
-  /** Changes the connection that the mail service uses. */
+  /** Wraps the connection that the mail service uses. */
   through?(connection: Connection): Connection
   attachments?: EmailContent['attachments']
 }
@@ -59,8 +59,8 @@ type NoteOptions = Pick<NewMail<string>, 'notAfter' | 'neededBy' | 'terminalId'>
 }
 
 /**
- * A venue whose tills only send email, on one clock. Each message is a note to a customer of its own. The venue is from
- * an earlier release, so its tills share the password until it is raised.
+ * A venue whose tills share one clock and only send email. Each message is a note to a different customer. The venue is
+ * from an earlier release, so its tills share the password until its data format is upgraded.
  */
 export async function openMailVenue() {
   const cluster = await workerCluster()
@@ -118,7 +118,7 @@ export async function openMailVenue() {
       ending.abort()
       await Promise.all(mail.backgroundJobs.map(backgroundJob => backgroundJob.close()))
     }
-    /** From now on the till reaches the cluster no more. */
+    /** Permanently disconnects the till from the cluster. */
     const die = () => {
       replica.close()
       connection.close()

@@ -8,7 +8,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 
-/** Gives a venue a mail server that is always busy, so that its letters stay in the outbox. */
+/** Gives a venue a mail server that is always busy, so that its emails stay in the outbox. */
 export async function withBusyMailServer(admin: TerminalClient): Promise<AsyncDisposable> {
   const host = '127.0.0.1'
   const listener = createServer(line =>
@@ -29,7 +29,7 @@ export async function withBusyMailServer(admin: TerminalClient): Promise<AsyncDi
   }
 }
 
-/** An address, with the code that its reader would find. */
+/** Returns an address with the verification code that was emailed to it. */
 export async function proofOf(keys: Connection, purpose: CodePurpose, email: string) {
   const kv = await keys.get(keyspace.mailCode.key(purpose, hash('sha256', email)))
   assert(kv, `No code was sent to ${email}`)

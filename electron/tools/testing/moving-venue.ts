@@ -16,7 +16,7 @@ export const eventId = 'hamlet'
 export const ticketMinor = adultPrice.priceMinor
 
 type SeatTransform = (seat: PlanSeat) => Partial<PlanSeat> | null | undefined
-/** Ten seats a row: the slots of row 1 are 0 to 9. */
+/** Ten seats per row, so row 1 has slots 0 to 9. */
 export const grid = (change?: SeatTransform, rows = 4) => gridPlan({ rows, seats: 10, ...(change && { change }) })
 export const rowOf = ({ seatId }: PlanSeat) => Number(seatId.split('-')[1])
 export const withoutRows =
@@ -29,10 +29,10 @@ export const only =
     changes[seat.seatId]
 export const at = (slot: number) => ({ eventId, areaId: 's1', slot })
 
-/** Gets each transaction that moves something, and sends it or not. */
+/** Intercepts each transaction of a move, and decides whether to send it. */
 export type Meddle = (send: () => Promise<TxnResult>, txn: Txn) => Promise<TxnResult>
 
-/** A performance on `before`, a second layout `after`, the manager's till and a cashier's. */
+/** Sets up a performance on the layout `before`, a second layout `after`, and tills for a manager and a cashier. */
 async function open(
   venue: VenueOfTest,
   after: HallPlan,
@@ -89,7 +89,7 @@ export const refund = ({ selling, seller }: TestTerminal, orderId: string, slot:
     to: { method: 'cash' },
   })
 
-/** `houseForEachTest`, with a performance to move and with what its orders and claims say. */
+/** Extends `venueForEachTest` with a performance to move, and helpers that read its orders and claims. */
 export function movingVenue() {
   const venue = venueForEachTest()
   const orderOf = (orderId: string) => readOrder(venue.keys, orderId)

@@ -21,7 +21,7 @@ export async function putOnSale(
   await events.create(seller, newPerformance(eventId, { plan, ticketTypes: [frontTicket(), ...forStanding] }))
 }
 
-/** What `sellAtOnce` takes to sell these seats of such a performance for cash. */
+/** The input to `sellAtOnce` for a cash sale of these seats at such a performance. */
 export function saleOf(eventId: string, slots: readonly number[]) {
   const expectedMinor = slots.length * adultPrice.priceMinor
   const wanted = slots.flatMap(slot => seatOf(eventId, slot))

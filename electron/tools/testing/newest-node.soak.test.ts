@@ -7,7 +7,7 @@ import { runTool } from '../../platform/os/run-tool'
 import { hasMailServers } from './mail-server'
 import { hasMicromamba, newestNode } from './newest-node'
 
-/** The tests that are repeated: the start of each one's path, and of its title. */
+/** The tests to rerun, as pairs of path prefix and title prefix. */
 const repeated = Object.entries({
   'electron/cluster/etcd/connection/secured.': 'checks the certificate against',
   'electron/cluster/etcd/connection-test/connection-test.': 'are taken on both sides',
@@ -16,7 +16,7 @@ const repeated = Object.entries({
 })
 
 it.skipIf(!hasMicromamba)(
-  'encrypts, invites and sells on the newest Node (only where micromamba can fetch it)',
+  'runs the encryption, invitation and sales tests on the latest Node (only if micromamba can fetch it)',
   { timeout: 600_000 },
   async () => {
     const node = await newestNode()
@@ -28,7 +28,7 @@ it.skipIf(!hasMicromamba)(
       ...['node_modules/vitest/vitest.mjs', 'run', '--reporter=json', `--outputFile=${report}`],
       `--testNamePattern=${repeated.map(([, title]) => title).join('|')}`,
       ...repeated.map(([path]) => path),
-      // The report says what has failed.
+      // Failures are read from the report.
     ]).catch(() => {})
 
     const { testResults, success }: JsonTestResults = JSON.parse(await readFile(report, 'utf8'))

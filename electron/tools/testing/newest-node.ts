@@ -7,13 +7,13 @@ const kept = join(import.meta.dirname, '../../../node_modules/.cache/ticketcd/ne
 
 export const hasMicromamba = (await findOnPath('micromamba', process.env.PATH)) !== undefined
 
-/** The path of conda-forge's newest Node. Each call fetches it anew. */
+/** The path of the latest Node from conda-forge. Each call downloads it again. */
 export async function newestNode(): Promise<string> {
   const node = join(kept, 'bin', 'node')
   await mkdir(dirname(kept), { recursive: true })
   const draft = await mkdtemp(`${kept}-draft-`)
   try {
-    // With its caches in the draft, micromamba leaves nothing in the user's home folder.
+    // Keep micromamba's caches in the draft folder, so that it leaves nothing in the user's home folder.
     const caches = { MAMBA_ROOT_PREFIX: join(draft, 'caches'), MAMBA_REGISTER_ENVS: 'false' }
     const wanted = ['--override-channels', '--channel=conda-forge', 'nodejs']
     await runTool('micromamba', ['create', '--yes', `--prefix=${join(draft, 'node')}`, ...wanted], {

@@ -16,7 +16,7 @@ export const cashier = { username: 'cleo', name: 'Cleo', approvedBy: undefined }
 export const on = ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() })
 const { areaId, ticketType, priceMinor } = hallTicket
 
-/** Puts a night of twelve seats on sale for each test of the calling file, and gives `take` its till. */
+/** For each test in the calling file, puts a twelve-seat performance on sale and passes its till to `take`. */
 export function nightToCallOff(take: (till: TestTerminal) => void) {
   const venue = venueForEachTest()
   let till: TestTerminal
@@ -79,7 +79,7 @@ export function nightToCallOff(take: (till: TestTerminal) => void) {
     await till.caughtUp()
   }
 
-  /** @returns how to ask for another date for an order */
+  /** @returns a helper that requests another date for an order */
   async function cancelled(at = eventId) {
     const { cancellation = { operationId: '' } } = await till.events.cancel(till.seller, { eventId: at })
     await till.caughtUp()

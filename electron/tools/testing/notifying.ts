@@ -24,11 +24,11 @@ const noPrinter = { state: 'none', system: 'linux', paperLow: false } as const
 interface NotifierRequest extends Pick<SilentTillsOptions, 'shutOut'> {
   connection?: Connection
   paper?: PrinterMonitor
-  /** Default: it looks only when the test says so. */
+  /** By default, the notifier runs only when the test triggers it. */
   hasTimers?: boolean
 }
 
-/** The small venue with two tills, two customers and three members of staff, and a time that the test moves on. */
+/** The small venue with two tills, two customers, three members of staff and a clock that the test controls. */
 export function notifyingVenue() {
   const venue = venueForEachTest()
   let passedMs = 0
@@ -106,7 +106,7 @@ export function notifyingVenue() {
       const sale = { ...(await hold(slot)), buyer, payments: cash(smallVenue.hall.adultMinor) }
       return (await tills.north.selling.commit(tills.north.seller, sale)).order
     },
-    /** Gives all of an order back, in cash. */
+    /** Refunds an order in full, in cash. */
     refund: ({ orderId, lines, totalMinor: amountMinor }: Order) =>
       tills.north.selling.refund(tills.north.seller, {
         orderId,
@@ -115,12 +115,12 @@ export function notifyingVenue() {
         amountMinor,
         to: { method: 'cash' },
       }),
-    /** Lets these notifiers look at the same moment. */
+    /** Runs these notifiers concurrently. */
     async look(...notifiers: BackgroundJob[]) {
       await caughtUp()
       await Promise.all(notifiers.map(notifier => notifier.look()))
     },
-    /** A notifier whose till dies at its first delivery: just before it is sent, or before its answer. */
+    /** A notifier whose till crashes on its first delivery, either just before sending it or before the response arrives. */
     dying(till: TestTerminal, when: 'before' | 'after', request: NotifierRequest = {}) {
       const death = { hasDied: false }
       let lastWrite: Promise<unknown> | undefined
@@ -135,7 +135,7 @@ export function notifyingVenue() {
       }
       return Object.assign(death, notifierOf(till, { ...request, connection: { ...till.connection, txn } }))
     },
-    /** The emails of notifications as they would go out now, by address. */
+    /** The notification emails as they would be sent now, by address. */
     async letters() {
       await caughtUp()
       const sources = { ...tills.south, clock }
@@ -149,7 +149,10 @@ export function notifyingVenue() {
       }
       return all.sort((a, b) => a.to.localeCompare(b.to))
     },
-    /** Each notification as `username kind`, and the reader of each email. A key that was written twice counts twice. */
+    /**
+     * Lists each notification as `username kind`, and the recipient of each email. A key that was written twice appears
+     * twice.
+     */
     async told() {
       const times = <T>(count: number, one: T) => Array.from({ length: count }, () => one)
       const inbox = (await venue.all(keyspace.inbox.prefix())).flatMap(kv => {

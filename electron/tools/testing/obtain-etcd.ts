@@ -1,4 +1,4 @@
-/** Finds or fetches etcd for the tests and prints its path, its progress on stderr. */
+/** Finds or downloads etcd for the tests and prints its path. Progress is written to stderr. */
 
 import pino from 'pino'
 import { englishOf } from '#shared/languages/coded'

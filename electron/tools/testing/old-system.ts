@@ -1,6 +1,6 @@
 import { seededRandom } from '../../services/demo/venue/random'
 
-/** One row of the list. In row 0, its tickets stand. */
+/** One line of the list. Seating row 0 means standing tickets. */
 interface OldSystemBooking {
   event: string
   row: number
@@ -8,7 +8,7 @@ interface OldSystemBooking {
   count: number
   price: number
   codes: string[]
-  /** Its tickets have one barcode. */
+  /** All its tickets share one barcode. */
   isParty: boolean
   isCancelled?: boolean
 }
@@ -31,7 +31,7 @@ const whereIs = ({ event, row }: OldSystemBooking) => [event, row ? 'Stalls' : '
 const validOf = ({ bookings }: OldSystemOrder) => bookings.filter(booking => !booking.isCancelled)
 const stateOf = ({ isPaid }: OldSystemOrder) => (isPaid ? 'paid' : 'unpaid')
 
-/** Another ticketing system that goes on selling and changing its orders at random, for up to four files. */
+/** Simulates another ticketing system that keeps selling and changing orders at random, for up to four export files. */
 export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
   const { below, pick } = seededRandom('old system', seed)
   const hasNumbers = below(4) > 0 || needsNumbers
@@ -39,7 +39,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
   const orders: OldSystemOrder[] = []
   let lastCode = 770_000
   const nextCode = () => String(++lastCode)
-  /** The seats of the last file. Only a new order gets one that another has left, so that no two orders swap. */
+  /** The seats in the last file. A vacated seat is only given to a new order, so that two orders never swap seats. */
   let listed: string[] = []
 
   function place(booking: OldSystemBooking, event: string, isNew = false): void {
@@ -137,7 +137,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       for (let left = orders.length > 0 ? 2 : 4; left > 0; left--) sell()
       return [headings, ...orders.flatMap(order => order.bookings.map(booking => rowOf(order, booking)))]
     },
-    /** Takes some tickets back, sells some more, and lists only that: the first with a minus. */
+    /** Returns some tickets, sells some more, and lists only those changes, with the returns as negative quantities. */
     nextDay(day: string): string[] {
       const back = orders.flatMap(order => {
         if (validOf(order).length === 0 || below(2) === 0) return []

@@ -13,7 +13,7 @@ export const ownEventId = 'gala'
 
 const adult: Price = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
 
-/** Lets a venue store wheelchair places that replace seats, and prices with terms. Call it before a till starts. */
+/** Allows a venue to store wheelchair spaces that replace seats, and prices with conditions. Call it before starting a till. */
 export async function allowOwnHalls(keys: Connection): Promise<void> {
   const { level } = keyspace.config
   await keys.txn({
@@ -23,8 +23,8 @@ export async function allowOwnHalls(keys: Connection): Promise<void> {
 }
 
 /**
- * Publishes `plan`, and puts a performance on sale on it; a second call moves that performance. Each standing area has
- * a ticket type with the area's id. Every ticket type has an adult's price of 20.00, and `prices`.
+ * Publishes `plan` and puts a performance on sale with it. A second call moves that performance. Each standing area has a
+ * ticket type with the area's id. Every ticket type has an adult price of 20.00, plus `prices`.
  */
 export async function sellOwnHall(
   till: TestTerminal,

@@ -23,13 +23,13 @@ export interface PageConnection<Client> {
 /** Raw access to the transport, bypassing the client. */
 export interface TestSocket {
   send(message: string | Uint8Array): void
-  /** Sends a message as it is; resolves with the next one that comes. */
+  /** Sends a raw message, and resolves with the next message received. */
   ask(message: string): Promise<unknown>
-  /** Breaks the connection without a goodbye. */
+  /** Drops the connection without a closing handshake. */
   drop(): void
-  /** Resolves when the connection has ended, whoever ended it. */
+  /** Resolves when either side has closed the connection. */
   ended: Promise<unknown>
-  /** What the router's side logged. */
+  /** The log output from the router's side. */
   logged(): string
 }
 
@@ -45,7 +45,7 @@ const memory: Connect = async <Client>(pages: PageRouter) => {
   return { client, close: async () => context.close() }
 }
 
-/** Node's port with the events of Electron's MessagePortMain. */
+/** Adapts a Node port to emit the events of Electron's MessagePortMain. */
 const asMainPort = (port: MessagePort): MainPort => ({
   on(event: 'message' | 'close', listener: (event: { data: unknown }) => void) {
     port.on(event, (data: unknown) => listener({ data }))
@@ -88,7 +88,7 @@ const webSocket: Connect = async <Client>(pages: PageRouter) => {
   const server = createServer()
   const sockets = new WebSocketServer({ server, maxPayload: MESSAGE_BYTES_MAX })
   sockets.on('connection', socket => {
-    // ws reports a message that is too large as an error, and closes.
+    // ws reports an oversized message as an error and closes the socket.
     socket.on('error', () => undefined)
     serve(overWebSocket(socket))
   })

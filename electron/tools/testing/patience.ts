@@ -1,12 +1,12 @@
 import { availableParallelism, loadavg } from 'node:os'
 import { vi } from 'vitest'
 
-/** Repeats `check` until it passes. `vi.waitFor` alone gives up after a second, which a busy computer can lose. */
+/** Retries `check` until it passes. By default `vi.waitFor` gives up after a second, which is too short on a busy computer. */
 export const eventually = <T>(check: () => T | Promise<T>): Promise<T> => vi.waitFor(check, 15_000)
 
-/** A time that the product promises, stretched by how many programs now share each processor. */
+/** Scales a time limit that the product guarantees by the current load per processor. */
 export const promisedMs = (ms: number): number =>
   ms * Math.max(1, (loadavg()[0] ?? 0) / availableParallelism())
 
-/** For `expect.poll`. The reports start a process and a database, which a busy computer needs long for. */
+/** Options for `expect.poll`. Reporting starts a process and a database, which is slow on a busy computer. */
 export const untilReportsStart = { timeout: 120_000 }

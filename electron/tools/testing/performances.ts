@@ -5,7 +5,7 @@ import type { NewEvent } from '../../services/events/making'
 
 const loadedAt = Date.now()
 
-/** The instant so many days ahead. It is the same at each call. */
+/** The instant `days` days ahead. Repeated calls return the same value. */
 export const inDays = (days: number): string => new Date(loadedAt + days * 86_400_000).toISOString()
 
 export const adultPrice: NewPrice = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
@@ -20,7 +20,7 @@ export const frontTicket = (prices = [adultPrice]): NewEvent['ticketTypes'][numb
   prices,
 })
 
-/** What `events.create` takes for a performance that sells `frontTicket`. Give it its plan in `change`. */
+/** The input to `events.create` for a performance that sells `frontTicket`. Pass its plan in `change`. */
 export const newPerformance = (eventId: string, change: Partial<NewEvent>, start = inDays(1)): NewEvent => ({
   operationId: newId(),
   eventId,
@@ -44,7 +44,7 @@ export const newPerformance = (eventId: string, change: Partial<NewEvent>, start
   ...change,
 })
 
-/** One seat of the first section of such a performance, for an adult. */
+/** One adult seat in the first section of such a performance. */
 export const seatOf = (eventId: string, slot: number): PlaceSelection[] => [
   { pick: 'slot', eventId, areaId: 's1', slot, ticketType: 'front', priceType: 'adult' },
 ]

@@ -5,10 +5,10 @@ import { sourcesIn } from './sources'
 const machineRoom =
   /\b(revision|nodes?\b|levels?\b|hash|cluster|etcd|quorum|leases?\b|replica|keyspace|leader\b|endpoint|snapshot|reporting copy|sql\b|duckdb|database|checksum|stufe\b|datenbank|prüfsumme|berichtskopie)|knoten|\s--[a-z]/i
 
-/** Anybody may be told where an admin goes. */
+/** Directions to an admin page are allowed in text for any role. */
 const wayForAdmins = /(under|unter) Cluster( → Cluster connection)?|Cluster →/g
 
-/** Files, and words in them, that only admins read, or that people type and no screen shows. */
+/** Files and strings that only admins read, or that users type but no screen displays. */
 const exempt = [
   /^cluster\/(?!readiness)/,
   /^backups\/(messages|rescue|screens|to-decide) /,
@@ -21,7 +21,7 @@ const exempt = [
   /^refusals\/base '?node/,
 ]
 
-/** Every text in a catalogue's source, with the names that lead to it. The source also has the branches of its functions. */
+/** Every string in a catalogue's source, with its property path. Reading the source also covers every branch of its functions. */
 function textsIn(node: ts.Node, path: string[] = []): { name: string; text: string }[] {
   if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node) || ts.isTypeNode(node)) return []
   if (ts.isPropertyAssignment(node)) return textsIn(node.initializer, [...path, node.name.getText()])
@@ -42,11 +42,11 @@ function machineWordsIn({ file, text: source }: { file: string; text: string }):
   )
 }
 
-it('finds a word of the machine room in a branch of a sentence, but not in a name', () => {
+it('detects technical jargon in a conditional branch of a message, but not in a property name', () => {
   const text = "const a = { nodes: node => (node ? 'See Cluster → Tills' : `No node`) }"
   expect(machineWordsIn({ file: 'door.ts', text })).toEqual(['door nodes: No node'])
 })
 
-it.each(['en', 'de'])('says no word of the machine room to cashiers and managers in %s', language => {
+it.each(['en', 'de'])('shows no technical jargon to cashiers and managers in %s', language => {
   expect(sourcesIn(`shared/languages/${language}`).flatMap(machineWordsIn)).toEqual([])
 })

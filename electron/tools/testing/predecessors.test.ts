@@ -6,7 +6,7 @@ const root = join(import.meta.dirname, '../../..')
 const textOf = (path: string) => readFileSync(join(root, path), 'utf8')
 const rowsIn = (text: string, form: RegExp) => [...text.matchAll(form)].map(([, row]) => Number(row))
 
-it('has a test for each feature of the systems before this one, with the row’s number in its title', () => {
+it('has a test for each feature of the predecessor systems, with the row number in its title', () => {
   const listed = rowsIn(textOf('docs/reference/predecessors.md'), /^\| (\d+) \|/gm)
   const tested = ['e2e', 'electron', 'renderer', 'shared']
     .flatMap(folder =>

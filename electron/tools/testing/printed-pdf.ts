@@ -6,9 +6,9 @@ import jsQR from 'jsqr'
 export interface PrintedPage {
   /** Width and height, to the millimetre. */
   sizeMm: [number, number]
-  /** Without blanks, which a PDF's reader can only guess in a turned line. */
+  /** Excludes spaces, which a PDF reader can only guess at in rotated text. */
   text: string
-  /** What a scanner reads, from top to bottom. */
+  /** The scannable codes, from top to bottom. */
   codes: string[]
 }
 
@@ -22,8 +22,8 @@ async function run(pdf: Buffer, command: string, ...args: string[]): Promise<Buf
 }
 
 /**
- * Prints a PDF in black and white dots, and reads it. Needs Poppler.
- * @param parts into how many tickets each page is cut
+ * Renders a PDF as a black-and-white bitmap and reads it. Requires Poppler.
+ * @param parts the number of tickets on each page
  */
 export async function printedPages(pdf: Buffer, parts = 1): Promise<PrintedPage[]> {
   const texts = String(await run(pdf, 'pdftotext', '-raw', '-', '-'))

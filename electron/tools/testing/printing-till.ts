@@ -31,7 +31,7 @@ export interface PrintingTill extends AsyncDisposable {
   dataDir: string
 }
 
-/** A terminal of a venue that is on sale, with an admin signed in and a printer that prints tickets by itself. */
+/** Starts a terminal in a venue with events on sale, with an admin signed in and a printer that prints tickets automatically. */
 export async function startPrintingTill(
   more: Partial<PrinterSettings> = {},
   make: Make = {},
@@ -58,7 +58,7 @@ export async function startPrintingTill(
   }
 }
 
-/** The first state of the desk for which `is` holds. */
+/** Waits for the first desk state that satisfies `is`. */
 export async function until(page: TerminalClient, is: (desk: PrintStatus) => boolean): Promise<PrintStatus> {
   for await (const { value } of await page.paper.jobs({})) if (is(value)) return value
   throw new Error('the feed ended')
@@ -71,11 +71,11 @@ export async function sellSeats(page: TerminalClient, ...slots: number[]) {
   return page.selling.commit({ ...sale, payments: cash(slots.length * seatMinor) })
 }
 
-/** Row and seat as printed on a ticket of the small house: `A 4`. */
+/** Row and seat as printed on a ticket for the small venue: `A 4`. */
 export const seatOn = ({ lines }: FakePrintout): string | undefined =>
   lines.map(line => line.trim().replace(/ +/, ' ')).find(line => /^[AB] \d+$/.test(line))
 
-/** What a door knows: the public keys in the terminals' permanent records, and nothing else. */
+/** The only data available to a door: the public keys in the terminals' permanent records. */
 export async function doorOf(namespace: string) {
   const cluster = await workerCluster()
   const { kvs } = await cluster.connection(namespace).range(keyspace.terminal.prefix(), 'terminal;')

@@ -8,7 +8,7 @@ import { currencies } from './random-trade'
 import { closeShift, manager, openShift } from './shifts'
 import type { TestTerminal } from './terminal'
 
-/* Random work with the drawers, beside the random trade. Each till has a tray of its own number. */
+/* Random cash drawer activity to accompany the random sales. Each till uses the tray with its own number. */
 
 const trayOf = ({ id }: TestTerminal) => Number(id.slice(1))
 
@@ -18,7 +18,7 @@ async function shiftIn(drawer: number, { connection }: TestTerminal): Promise<Sh
   return shift && markOf(shift)
 }
 
-/** Opens a shift at a till without one. Otherwise moves cash, or now and then closes the shift. */
+/** Opens a shift if the till has none. Otherwise moves cash, or occasionally closes the shift. */
 export async function handleCash(till: TestTerminal, random: Random): Promise<void> {
   const shift = await shiftIn(trayOf(till), till)
   if (!shift) await openShift(till, trayOf(till), random.pick([0, 100_00, 150_00]))
@@ -34,7 +34,7 @@ export async function handleCash(till: TestTerminal, random: Random): Promise<vo
     })
 }
 
-/** Closes the shifts of these tills, and then that of the safe. */
+/** Closes these tills' shifts, and then the safe's. */
 export async function closeAll(tills: readonly TestTerminal[], random: Random): Promise<void> {
   const office = random.pick(tills)
   for (const drawer of [...tills.map(trayOf), safe]) {

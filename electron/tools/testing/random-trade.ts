@@ -17,7 +17,7 @@ import type { CollectionTender } from '../../services/selling/changes'
 import { placeOf } from '../../services/selling/changes/refunds'
 import { newSale, type TestTerminal } from './terminal'
 
-/* Random trade in three currencies, for the second report check. Each currency has three events, named after it. */
+/* Random sales in three currencies, for the independent report check. Each currency has three events named after it. */
 
 export const currencies = ['EUR', 'CHF', 'JPY']
 const priceTypes = ['adult', 'child', 'carer']
@@ -41,7 +41,7 @@ const articles = currencies.flatMap(currency =>
   })),
 )
 
-/** The writes that put the events, articles, vouchers and gift cards into a venue. */
+/** The writes that create a venue's events, merchandise, vouchers and gift cards. */
 export function tradingVenue(random: Random) {
   const { event, area, ticketType, voucher, gift, config } = keyspace
   const start = new Date(Date.now() + 400 * 86_400_000).toISOString()
@@ -143,7 +143,7 @@ export async function sellSome(till: TestTerminal, random: Random): Promise<Orde
   return (await selling.commit(seller, { ...sale, payments })).order
 }
 
-/** Pays a deposit on a reservation or an invoice, or the rest. */
+/** Pays a deposit or the balance on a reservation or invoice. */
 function paySome({ selling, seller }: TestTerminal, random: Random, order: Order): Promise<Order> {
   const step = { orderId: order.orderId, operationId: newId() }
   const amountMinor = random.below(restMinor(order) + 1) >> 1
@@ -155,7 +155,7 @@ function paySome({ selling, seller }: TestTerminal, random: Random, order: Order
     : selling.collect(seller, { ...step, payments: [{ method: 'transfer', amountMinor: restMinor(order) }] })
 }
 
-/** Does one of the things that can be done with an order. */
+/** Performs a random operation on an order. */
 export async function changeSomehow(till: TestTerminal, random: Random, order: Order): Promise<Order> {
   const { selling, seller } = till
   const step = { orderId: order.orderId, operationId: newId() }

@@ -34,7 +34,7 @@ export async function printReceipt(page: TerminalClient, orderId: string): Promi
   await jobWith(page, { jobId, state: 'printed' })
 }
 
-/** What the till sends to a network printer for this order's receipt, between the two marks that it adds there. */
+/** The bytes that the till sends to a network printer for this order's receipt, without the markers that it adds at each end. */
 export async function receiptOverNetwork(page: TerminalClient, orderId: string): Promise<Buffer> {
   const connections: Promise<Buffer>[] = []
   const server = createServer(socket => connections.push(buffer(socket))).listen(0, '127.0.0.1')
@@ -49,7 +49,7 @@ export async function receiptOverNetwork(page: TerminalClient, orderId: string):
   }
 }
 
-/** The seats on the tickets that a roll printer makes of these bytes. */
+/** The seats on the tickets that a roll printer prints from these bytes. */
 export async function seatsIn(bytes: Buffer | undefined): Promise<(string | undefined)[]> {
   await using printer = await startFakePrinter()
   await buffer(connect(printer.port, '127.0.0.1').end(bytes ?? ''))

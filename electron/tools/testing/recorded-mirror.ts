@@ -7,11 +7,11 @@ export interface RecordedMirror extends Disposable {
   readonly picture: ReadonlyMap<string, string>
   /** The revision of every snapshot, in order. */
   readonly snapshots: readonly number[]
-  /** The revision of every delivery of changes, in order: a lost or doubled one shows. */
+  /** The revision of each batch of changes, in order, so that lost or duplicate batches can be detected. */
   readonly revisions: readonly number[]
   readonly phases: readonly MirrorState['phase'][]
   readonly state: MirrorState
-  /** Settles once everything up to `revision` was delivered. */
+  /** Resolves once everything up to `revision` has been delivered. */
   reached(revision: number): Promise<void>
 }
 

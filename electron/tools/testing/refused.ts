@@ -13,7 +13,7 @@ export async function refusedWith(code: RefusalCode, work: Promise<unknown>): Pr
   return outcome.error.data
 }
 
-/** The code with which `work` is refused, or `none`. Any other failure fails the test. */
+/** The refusal code that `work` rejects with, or `none`. Any other error fails the test. */
 export const codeOf = (work: Promise<unknown>): Promise<RefusalCode | 'none'> =>
   work.then(
     () => 'none' as const,

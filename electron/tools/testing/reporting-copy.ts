@@ -6,7 +6,7 @@ import { openStore, type Store } from '../../data/warehouse/store'
 import { caughtUp } from './caught-up'
 import { quietLog } from './log'
 
-/** A reporting copy that is kept in this process, in a venue whose days are those of UTC. */
+/** An in-process reporting copy, for a venue in the UTC time zone. */
 export interface ReportingCopy extends AsyncDisposable {
   readonly loader: Loader
   readonly store: Store

@@ -10,12 +10,12 @@ import { startTerminal, type TestTerminal } from './terminal'
 import { openSmallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
 
-/** The small venue with one till, and a reporting copy of what it sells. */
+/** The small venue with one till, and a reporting copy of its sales. */
 export interface ReportingVenue extends AsyncDisposable {
   till: TestTerminal
   /** Waits until all earlier sales are in the reports. */
   caughtUp(): Promise<void>
-  /** Rows of a report as objects, by the names of its columns; of today's sales unless `filter` says otherwise. */
+  /** A report's rows as objects keyed by column name. Covers today's sales unless overridden by `filter`. */
   read(name: ReportName, filter?: Partial<ReportFilter>): Promise<Record<string, unknown>[]>
 }
 

@@ -1,6 +1,6 @@
 /**
- * A process that resizes the embedded cluster of a data folder, and is killed with all of its nodes as soon as a step of
- * that is done: node --import tsx resizing-process.ts DATA-DIR SIZE [STEP]. Its one line on stdout says what it found.
+ * Resizes a data folder's embedded cluster, and kills itself and all its nodes as soon as the given step completes: node
+ * --import tsx resizing-process.ts DATA-DIR SIZE [STEP]. It prints one line to stdout describing the state it found.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,15 +14,18 @@ import { quietLog } from './log'
 
 const [dataDir = '', size, step = ''] = process.argv.slice(2)
 
-/** Kills all processes at once, as a power cut does, so that none can clean up. */
+/** Kills all processes simultaneously, like a power cut, so that none can clean up. */
 function killEverything() {
   const record: ProcessRecord = JSON.parse(readFileSync(join(dataDir, 'etcd', 'processes.json'), 'utf8'))
-  // The nodes are of the supervisor's process group.
+  // The nodes belong to the supervisor's process group.
   process.kill(-record.supervisor.pid, 'SIGKILL')
   process.kill(process.pid, 'SIGKILL')
 }
 
-/** A step whose answer is lost, as when a member removes itself, counts as done when the resize goes on to this one. */
+/**
+ * Maps each step to the next. If a step's response is lost, as when a member removes itself, it is treated as complete
+ * when the next step starts.
+ */
 const following: Record<string, string> = {
   addLearner: 'startNode',
   promote: 'counts',

@@ -33,7 +33,7 @@ export async function reserveSeat(
   return (await page.selling.reserve({ ...sale, until, customerName: 'Byrne', ...more })).order
 }
 
-/** The body with which a web shop buys a standing place. */
+/** The request body for a web shop's purchase of one standing place. */
 export const shopOrder = {
   tickets: [
     { eventId: smallVenue.eventId, ticketType: smallVenue.floor.ticketType, priceType: 'adult', count: 1 },
@@ -41,14 +41,14 @@ export const shopOrder = {
   payments: [{ method: 'card', amountMinor: smallVenue.floor.adultMinor, reference: 'ch_1' }],
 }
 
-/** What tills write by themselves, at a start or in a recovery. */
+/** Keys that tills write automatically during start-up or recovery. */
 const ofUpkeep = /^(audit|ledger|step|terminal|era|recovered|stamp|inbox|told):/
 
-/** All stored keys that a restore must leave as they were. */
+/** All stored keys that a restore must leave unchanged. */
 export const booksOf = async (venue: RestoringVenue) =>
   Object.fromEntries(Object.entries(await venue.stored()).filter(([key]) => !ofUpkeep.test(key)))
 
-/** The text of the tills' files whose names match. */
+/** The contents of the tills' files whose names match. */
 export async function filesUnder(tills: readonly RestoringTill[], names: RegExp): Promise<string> {
   let text = ''
   for (const { dataDir } of tills)

@@ -24,15 +24,15 @@ export const dayMs = 86_400_000
 export const untilRecovered = { timeout: 60_000, interval: 100 }
 
 export interface RestoringTill {
-  /** A page at which an admin is signed in. */
+  /** A page with an admin signed in. */
   page: TerminalClient
   dataDir: string
   stop(): Promise<void>
 }
 
 /**
- * The small venue on a node that no till runs, so that any till can be off when a real backup is restored. The tills'
- * clocks begin at noon. The books are audited at the end.
+ * The small venue on a standalone node, so that any till can be offline when a real backup is restored. The tills' clocks
+ * start at noon. The data is audited at the end.
  */
 export async function startRestoringVenue(floor?: number) {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-restoring-'))
@@ -56,7 +56,7 @@ export async function startRestoringVenue(floor?: number) {
     moveClocks(byMs: number): void {
       aheadMs += byMs
     },
-    /** @param name of its data folder: the same name starts the same till again */
+    /** @param name the name of the till's data folder. Reusing a name restarts the same till. */
     async start(name: string): Promise<RestoringTill> {
       const dataDir = join(folder, name)
       const app = await startApp({ endpoints }, { namespace, dataDir, clock })
@@ -76,10 +76,10 @@ export async function startRestoringVenue(floor?: number) {
       await saveSnapshot(keys, path)
       return path
     },
-    /** Resolves when the node answers again, which is before the recovery. */
+    /** Resolves when the node responds again, before recovery begins. */
     async replaceBy(path: string): Promise<void> {
       const { revision: seen } = await readRestoreEpoch(keys)
-      // The folder that is put aside is named by its second.
+      // The old folder is renamed with a timestamp in seconds, so each restore needs a different second.
       const at = new Date(Date.now() + 1_000 * restores++)
       await prepareReplacement(path, { dataDir: nodesDir, binary, revision: 0, seen, at, log })
       await nodes.restart()
@@ -90,7 +90,7 @@ export async function startRestoringVenue(floor?: number) {
       await expect.poll(isOver, untilRecovered).toBe(true)
     },
     restore: (path: string): Promise<void> => venue.replaceBy(path).then(venue.recovered),
-    /** The lasting keys under a prefix, with their values. */
+    /** The persistent keys under a prefix, with their values. */
     async stored(prefix = ''): Promise<Record<string, string>> {
       const kvs = (await allUnder(keys, prefix)).filter(({ leaseId }) => leaseId === undefined)
       return Object.fromEntries(kvs.map(({ key, value }) => [key, value]))

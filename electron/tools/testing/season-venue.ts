@@ -7,7 +7,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { hallTicket, openHall } from './hall'
 import { cash, newSale } from './terminal'
 
-/** An adult's ticket costs 30.00 on each date, and a child's 15.00. */
+/** An adult ticket costs 30.00 on each date, and a child ticket 15.00. */
 export const packagePrices = [
   { zone: 'Stalls', priceType: 'adult', priceName: 'Adult', priceMinor: 70_00 },
   { zone: 'Stalls', priceType: 'child', priceName: 'Child', priceMinor: 40_00 },
@@ -16,7 +16,7 @@ export const packagePrices = [
 export const datesOf = (season: string, count = 3) =>
   Array.from({ length: count }, (_, n) => `${season}-${n + 1}`)
 
-/** Puts each date on sale in a hall of its own, whose seats have the same names. */
+/** Puts each date on sale in its own hall. The halls have identical seat labels. */
 export async function openDates(
   keys: Connection,
   eventIds: readonly string[],
@@ -26,7 +26,7 @@ export async function openDates(
   for (const eventId of eventIds) await openHall(keys, { eventId, rows, blocks: [seats] })
 }
 
-/** Makes a package of these dates. @returns how to sell it */
+/** Creates a package of these dates. @returns helpers for selling it */
 export async function openPackage(
   page: TerminalClient,
   packageId: string,
@@ -62,7 +62,7 @@ export async function openPackage(
   }
 }
 
-/** Holds one seat of one date. */
+/** Holds one seat for one date. */
 export async function holdSingle(page: TerminalClient, eventId: string, slot: number) {
   const { areaId, ticketType } = hallTicket
   const sale = newSale()

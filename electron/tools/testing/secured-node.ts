@@ -15,9 +15,9 @@ import { quietLog } from './log'
 export interface SecuredNodeOptions {
   /** The node's certificate; without it the node speaks plain HTTP. */
   certificate?: KeyPair
-  /** Clients must show a certificate of this authority. */
+  /** Clients must present a certificate issued by this authority. */
   clientAuthority?: string
-  /** The sign-in tokens: whether the node stores or signs them, and how long they last. */
+  /** Whether the node stores or signs its auth tokens, and how long they last. */
   tokens?: { kind: 'kept' | 'signed'; ttlSeconds: number }
   /** The node serves its metrics at a separate address, which tills are not given. */
   hidesMeasurements?: true
@@ -32,7 +32,7 @@ export interface SecuredNode extends AsyncDisposable {
   show(certificate: KeyPair): Promise<void>
 }
 
-/** Starts one node on the loopback, with a folder of its own. */
+/** Starts one node on loopback, in its own folder. */
 export async function startSecuredNode(options: SecuredNodeOptions = {}): Promise<SecuredNode> {
   const { certificate, clientAuthority, tokens, hidesMeasurements, quotaBytes } = options
   const { path } = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
@@ -106,16 +106,16 @@ async function untilServing(log: NodeJS.ReadableStream): Promise<void> {
 
 /** Changes other users' permissions, as root. */
 export interface EtcdUsers extends AsyncDisposable {
-  /** Lets the user read and write under the prefix, or only read. */
+  /** Grants the user read-write or read-only access under the prefix. */
   permit(username: string, prefix: string, what?: 'Readwrite' | 'Read'): Promise<void>
-  /** Takes that away again. */
+  /** Revokes that permission. */
   forbid(username: string, prefix: string): Promise<void>
 }
 
-/** The user that may do everything. */
+/** The superuser. */
 export const root = { username: 'root', password: 'of-root' }
 
-/** Makes `root` and these users, each with a role of its own name that permits nothing, and demands a sign-in from then on. */
+/** Creates `root` and these users, each with a role of the same name that has no permissions, and then enables authentication. */
 export async function demandSignIn(
   { endpoint }: Pick<SecuredNode, 'endpoint'>,
   passwords: Readonly<Record<string, string>>,

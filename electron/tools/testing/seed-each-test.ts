@@ -1,4 +1,4 @@
-/** Runs before each test file, so that no test depends on luck or on the tests before it. */
+/** Runs before each test file, so that tests are deterministic and independent of their order. */
 import fc from 'fast-check'
 import { beforeEach } from 'vitest'
 import { seededRandom } from '../../services/demo/venue/random'

@@ -1,12 +1,12 @@
 import { randomInt } from 'node:crypto'
 
-/** Whether this is `npm run soak`, in which seeds are fresh and sweeps have their full size. */
+/** Whether this is `npm run soak`, which uses fresh seeds and full-size sweeps. */
 export const soaking = process.env.TICKETCD_SOAK === '1'
 
-// The first process of a run draws the seed, and its workers and children inherit it.
+// The first process of a run picks the seed, and its workers and children inherit it.
 process.env.TICKETCD_SEED ||= String(soaking ? randomInt(2, 1_000_000) : 1)
 
-/** Everything random in a test comes from this number. `TICKETCD_SEED` repeats a run. */
+/** All randomness in tests derives from this seed. Set `TICKETCD_SEED` to reproduce a run. */
 export const seed = Number(process.env.TICKETCD_SEED)
 
 if (!Number.isSafeInteger(seed) || seed < 0) {
@@ -18,6 +18,6 @@ export function setup(): void {
   if (soaking) process.stdout.write(`The seed is ${seed}. TICKETCD_SEED=${seed} repeats this run.\n`)
 }
 
-/** The seeds of a sweep: one, or `inSoak` different ones in the soak. */
+/** The seeds for a sweep: normally one, or `inSoak` different ones in a soak run. */
 export const seeds = (inSoak: number): number[] =>
   Array.from({ length: soaking ? inSoak : 1 }, (_, n) => seed + n)

@@ -1,13 +1,13 @@
 import { closeSync, constants, openSync, readSync } from 'node:fs'
 import { koffi } from '../../platform/os/windows/native'
 
-/** A pseudo-terminal of Linux, which treats what is written to it as a serial port does. */
+/** A Linux pseudo-terminal, which processes written data the same way as a serial port. */
 export function openSerialPort() {
   const libc = koffi().load('libc.so.6')
   const cable = openSync('/dev/ptmx', constants.O_RDWR | constants.O_NOCTTY | constants.O_NONBLOCK)
   libc.func('int unlockpt(int)')(cable)
   const path: string = libc.func('str ptsname(int)')(cable)
-  // The cable could not be read while nobody has the port open.
+  // Keep the port open, because reads from the other end fail while it is closed.
   const port = openSync(path, constants.O_RDWR | constants.O_NOCTTY)
   let received = Buffer.of()
   const chunk = Buffer.alloc(65_536)

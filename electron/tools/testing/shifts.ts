@@ -4,10 +4,10 @@ import { type CashTotals, markOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { TestTerminal } from './terminal'
 
-/** The user for steps that a cashier may not take. */
+/** The user for operations that a cashier is not allowed to perform. */
 export const manager = { username: 'manager', name: 'Manager', role: 'manager' } as const
 
-/** Opens a shift at a terminal without screens. */
+/** Opens a shift on a headless terminal. */
 export async function openShift(till: TestTerminal, drawer: number, floatMinor: number): Promise<ShiftMark> {
   await till.drawers.open(manager, { operationId: newId(), drawer, floatMinor })
   const { shift } = (await till.auditLog.latest()).sequences

@@ -2,24 +2,24 @@ import { isCollected } from '#shared/orders/order-rules'
 import type { Claim, StoredOrder } from '../../data/keyspace'
 
 /**
- * A slot's condition. In etcd a free slot has no claim; otherwise the claim gives the condition. For `reserved`,
- * `paying` and `collecting` (a reservation that is being paid), the claim's order decides.
+ * A slot's condition. In etcd, a free slot has no claim. Otherwise the claim determines the condition, except that
+ * `reserved`, `paying` and `collecting` (a reservation being paid for) depend on the claim's order.
  */
 export type SlotCondition = 'free' | 'held' | 'blocked' | 'reserved' | 'collecting' | 'paying' | 'sold'
 
-/** A way from one condition to the next. */
+/** A transition between two conditions. */
 interface SlotStep {
   from: SlotCondition
   to: SlotCondition
-  /** The keys that the transaction compares, and writes or deletes, besides the ledger and the audit record. */
+  /** The keys that the transaction compares, and writes or deletes, besides the terminal's sequences and the audit record. */
   owner: 'no claim' | 'basket' | 'basket and order' | 'order' | 'both orders' | 'block' | 'block and basket'
   /** The procedures or events that cause the step. */
   by: string
 }
 
 /**
- * Every step that a slot can take. A step from `free` also compares the ticket types that sell the place, or the area
- * in which it is blocked, so that it cannot miss a concurrent edit.
+ * Every possible slot transition. A transition from `free` also compares the ticket types that sell the place, or the
+ * area in which it is blocked, so that it cannot miss a concurrent edit.
  */
 export const slotSteps = {
   hold: { from: 'free', to: 'held', owner: 'no claim', by: 'selling.hold' },
@@ -76,8 +76,8 @@ export const slotSteps = {
 export type SlotStepName = keyof typeof slotSteps
 
 /**
- * Derives a slot's condition from its claim and, if the claim names one, its order.
- * @returns undefined for a reservation whose order gives no matching status: such a claim has no owner
+ * Derives a slot's condition from its claim and the order it refers to, if any.
+ * @returns undefined for an orphaned claim, meaning a reservation whose order has no matching status
  */
 export function conditionOf(
   claim: Claim | undefined,

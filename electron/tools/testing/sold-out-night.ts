@@ -18,7 +18,7 @@ export const patient = { timeout: 20_000 }
 export const stepOn = (username: string) => ({ eventId, username, operationId: newId() })
 
 interface SoldOutNight {
-  /** What the tills' clocks say. A test moves it. */
+  /** The current time on the tills' clocks. Tests can change it. */
   nowMs: number
   startMs: number
   hallOrderId: string
@@ -27,7 +27,7 @@ interface SoldOutNight {
   meanwhile?: (() => Promise<unknown>) | undefined
 }
 
-/** Sells the small venue out for each test of the calling file, and gives `take` the till. */
+/** For each test in the calling file, sells out the small venue and passes the till to `take`. */
 export function soldOutNight(take: (till: TestTerminal) => void) {
   const venue = venueForEachTest({ floor: 30 })
   const night: SoldOutNight = { nowMs: 0, startMs: 0, hallOrderId: '', floorOrderId: '' }
@@ -47,7 +47,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     return Object.create(connection, { txn: { value: txn } })
   }
 
-  /** A till that makes offers only when a test says so. */
+  /** Starts a till that makes offers only when a test triggers them. */
   async function start(id: string, options?: Parameters<typeof venue.start>[1]) {
     const started = await venue.start(id, { clock, ...options })
     await started.offering.close()
@@ -55,7 +55,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
   }
 
   beforeEach(async () => {
-    // The coming noon, because an offer lasts longer at night.
+    // Start at the next noon, because offers last longer at night.
     night.nowMs = new Date(Date.now() + 12 * 60 * minuteMs).setUTCHours(12, 0, 0, 0)
     night.meanwhile = undefined
     till = await start('T01', { connection: (...given) => interrupted(venue.cluster.connection(...given)) })
@@ -86,7 +86,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     return (await readList(till, eventId)).wishes
   }
 
-  /** Lets a till release and then offer. @returns how everybody stands */
+  /** Has a till run its release pass and then its offer pass. @returns each customer's waiting-list status */
   async function served(at = till) {
     const offering = keepOffering(at)
     for (let looks = 0; looks < 2; looks++) await at.caughtUp().then(offering.look)

@@ -6,7 +6,7 @@ import type { AppOptions } from '../../application/startup'
 
 type StartedProcessOptions = Pick<AppOptions, 'dataDir' | 'namespace' | 'endpoints'>
 
-/** The whole application in a process of its own, with one page. */
+/** Runs the whole application in a separate process, with one page. */
 export async function startAppProcess(options: StartedProcessOptions) {
   const script = join(import.meta.dirname, 'app-process.ts')
   const child = spawn(process.execPath, ['--import', 'tsx', script, JSON.stringify(options)], {
@@ -17,7 +17,7 @@ export async function startAppProcess(options: StartedProcessOptions) {
     JSON.parse((await lines.next()).value ?? '{}') as { value?: unknown; problem?: string }
   await next()
   return {
-    /** @param name such as `selling.hold` */
+    /** @param name the procedure name, such as `selling.hold` */
     async call(name: string, input: unknown): Promise<unknown> {
       child.stdin.write(`${JSON.stringify({ call: name, input })}\n`)
       const { value, problem } = await next()

@@ -2,7 +2,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { VenueOfTest } from './venue-for-each-test'
 
-/** Reads a test's seats, and writes and reads its gift cards, past the terminals. */
+/** Reads a test's seats, and reads and writes its gift cards, bypassing the terminals. */
 export const storedIn = (venue: VenueOfTest) => ({
   stateOf: async (slot: number) => (await venue.claimOf(slot))?.state ?? 'free',
   async openGift(code: string, balanceMinor: number) {

@@ -20,7 +20,7 @@ import type { TestCluster } from './cluster'
 import { quietLog } from './log'
 import { smallVenue } from './venue'
 
-/** Printer and card terminal need an enrolled till. Their tests start the whole application (`app.ts`). */
+/** The printer and card terminal need an enrolled till, so their tests start the whole application (`app.ts`). */
 const withDevices: unknown[] = [paperCapability, cardsCapability, leftOrdersCapability, pickUpsCapability]
 const withoutDevices = floors.map(floor =>
   floor.filter(one => !withDevices.includes(one)),
@@ -32,7 +32,7 @@ export interface TestTerminal
   readonly id: string
   /** A manager, who approves their own steps. */
   readonly seller: Approved
-  /** Where it keeps its journal; a terminal started there again is the same one. */
+  /** The folder that holds its journal. Starting a terminal on the same folder restarts this terminal. */
   readonly dataDir: string
   /** Ends abruptly: nothing is flushed, announced or released. */
   crash(): void
@@ -48,13 +48,13 @@ export interface TestTerminalOptions {
   dataDir?: string
   holdTtlMs?: number
   clock?: Clock
-  /** How many orders a move to another plan takes in one transaction. */
+  /** The number of orders per transaction when moving to another plan. */
   ordersAtOnce?: number
-  /** The release that its audit records name. Without one, the audit does not compare its orders with their postings. */
+  /** The release recorded in its audit records. If omitted, the audit does not compare its orders with their postings. */
   version?: string
 }
 
-/** A terminal without screens: the capabilities of a training, started as the application does. */
+/** Starts a headless terminal with the same capabilities as training mode, in the same way as the application. */
 export async function startTerminal(
   cluster: Pick<TestCluster, 'connection'>,
   options: TestTerminalOptions,
@@ -110,7 +110,7 @@ export async function startTerminal(
   }
 }
 
-/** Seats of the small venue, for an adult. */
+/** Adult seats in the small venue. */
 export const seats = (...slots: number[]): PlaceSelection[] =>
   slots.map(slot => {
     const { areaId, ticketType } = smallVenue.hall
@@ -128,7 +128,7 @@ export const standing = (count: number): PlaceSelection[] => [
   },
 ]
 
-/** Splits a wish for many standing places into holds of a hundred, which is the most that one hold takes. */
+/** Splits a request for many standing places into holds of 100, the maximum size of a hold. */
 export const inHundreds = (count: number): PlaceSelection[][] =>
   Array.from({ length: Math.ceil(count / 100) }, (_, n) => standing(Math.min(100, count - 100 * n)))
 
@@ -137,7 +137,7 @@ export const cash = (amountMinor: number, tenderedMinor = amountMinor) => [
   { method: 'cash' as const, amountMinor, tenderedMinor },
 ]
 
-/** Fresh ids, as a page draws them when a sale begins. */
+/** New ids, as a page generates at the start of a sale. */
 export const newSale = () => ({ basketId: newId(), orderId: newId() })
 
 /** A basket with these seats. */

@@ -11,7 +11,10 @@ import { openDates } from './season-venue'
 const dates = ['play', 'gala', 'next-1', 'next-2']
 const dayMs = 86_400_000
 
-/** For each test of the calling file, a venue whose performances have their ids as names. `play` is in a few hours. */
+/**
+ * For each test in the calling file, sets up a venue whose performances are named after their ids. `play` starts in a few
+ * hours.
+ */
 export function ticketImportsForEachTest(
   answerOf: Parameters<typeof startImporting>[0],
   take: (venue: Importing) => void,
@@ -41,7 +44,7 @@ export function ticketImportsForEachTest(
   async function verdictOn(code: string) {
     const { door } = venue.foyer.staff
     await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
-    // A program waits for the cluster, and an usher for only 50 ms.
+    // Retry, because a door scan waits only 50 ms for the cluster, unlike an API call.
     return vi.waitFor(async () => {
       const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
       if (code !== 'nonsense')

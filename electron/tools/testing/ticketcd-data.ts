@@ -5,8 +5,8 @@ const colours = ['pink', 'blue', 'green', 'red']
 export const oldEventId = (n: number) => `92fe965d-a189-4f26-844c-${String(n).padStart(12, '0')}`
 
 /**
- * A shop that adds up, in the shape of TickETCD's generated file. Each user has a password, a favourite, and purchases
- * for two events; every second one has a notification. Every second event is still to come.
+ * Consistent shop data in the format of TickETCD's generated file. Each user has a password, a favourite and purchases
+ * for two events, and every second user has a notification. Every second event is in the future.
  */
 export function ticketcdData(size: { users: number; events: number }): Record<string, unknown> {
   const data: Record<string, unknown> = {}

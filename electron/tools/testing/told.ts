@@ -1,4 +1,4 @@
-/** The first state of a feed of which `holds` is true. */
+/** Waits for the first feed state that satisfies `holds`. */
 export async function told<T>(
   feed: Promise<AsyncIterable<T>>,
   holds: (state: T) => boolean = () => true,

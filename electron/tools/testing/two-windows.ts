@@ -24,12 +24,12 @@ export interface TwoWindows {
   /** The first till, which has a printer. */
   till: PrintingTill
   second: TestApp
-  /** A page of the second till, signed in. */
+  /** A signed-in page on the second till. */
   other: TerminalClient
   keys: Connection
 }
 
-/** Starts two tills of the small venue for each test of the calling file, and audits the books after each test. */
+/** Starts two tills in the small venue for each test in the calling file, and audits the data after each test. */
 export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock: Clock = systemClock) {
   let windows: TwoWindows
   beforeEach(async () => {
@@ -48,8 +48,8 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
   })
 
   /**
-   * Moves the performance's start, and waits until both tills know. The venue moves to where it is noon, so that no day
-   * ends before the start.
+   * Changes the performance's start time, and waits until both tills see the change. Also moves the venue to a time zone
+   * where it is noon, so that the day cannot end before the start.
    */
   async function startIn(minutes: number) {
     const { keys, till, other } = windows
@@ -69,7 +69,7 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
   return { startIn }
 }
 
-/** Types a blank in, at the seat's usual price. */
+/** Enters a manual ticket at the seat's standard price. */
 export async function enterManualTicket(
   page: TerminalClient,
   manualTicket: number,

@@ -6,7 +6,7 @@ import { quietLog } from './log'
 import { startTerminal, type TestTerminal } from './terminal'
 import { workerCluster } from './worker-cluster'
 
-/** `delayed`: the transaction has no answer, and is carried out when the test calls `arrive`. */
+/** `delayed`: the transaction gets no response, and is executed when the test calls `arrive`. */
 type RequestFault = 'not-taken' | 'answer-lost' | 'delayed'
 
 export interface UnluckyTerminal extends AsyncDisposable {
@@ -17,7 +17,7 @@ export interface UnluckyTerminal extends AsyncDisposable {
   arrive(): Promise<boolean[]>
 }
 
-/** A terminal whose transactions fail when they contain a certain text. It stands in for the unattended one. */
+/** A stand-in for the unattended terminal, whose transactions fail if they contain a given string. */
 export async function startUnluckyTerminal(namespace: string): Promise<UnluckyTerminal> {
   const cluster = await workerCluster()
   let plan: { text: string; fault: RequestFault; times: number } | undefined
@@ -35,7 +35,7 @@ export async function startUnluckyTerminal(namespace: string): Promise<UnluckyTe
         if (plan.fault === 'not-taken') throw new ClusterFailure('unavailable', 'nobody took it')
         if (plan.fault === 'delayed') delayed.push(txn)
         else await whole.txn(txn, ...more)
-        // Moves the clock past the time for resending.
+        // Advance the clock past the retry window.
         aheadMs += 10_000
         throw new ClusterFailure('outcome-unknown', 'the answer is lost')
       },

@@ -2,7 +2,7 @@ import ts from 'typescript'
 import { expect, it } from 'vitest'
 import { sourcesIn } from './sources'
 
-/** Errors of the page are for developers: people read `failureText` instead. */
+/** Error messages thrown in the page are for developers. Users see `failureText` instead. */
 const isForDevelopers = (node: ts.Node) =>
   ts.isNewExpression(node) || (ts.isCallExpression(node) && node.expression.getText() === 'super')
 
@@ -22,7 +22,7 @@ function wordsInCode(node: ts.Node): string[] {
   return found
 }
 
-it('finds no words for people in the code of the page', () => {
+it('finds no hard-coded user-facing text in the renderer', () => {
   const wordsIn = (file: string, text: string) =>
     wordsInCode(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true))
   expect(wordsIn('a.tsx', '<p title="Sum">Total {"Not sold"}</p>')).toEqual(['Sum', 'Total', 'Not sold'])

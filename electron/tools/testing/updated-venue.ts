@@ -4,7 +4,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { remove } from '../../cluster/etcd/txn'
 import { enrolOlderTill } from './older-till'
 
-/** Runs `setUp` while the venue knows a till of an earlier release, so that it stays at level 1. */
+/** Runs `setUp` while a till from an earlier release is enrolled, so that the venue stays at format version 1. */
 export async function asUpdatedVenue(keys: Connection, page: TerminalClient, setUp: () => Promise<unknown>) {
   const key = await enrolOlderTill(keys)
   const isSwitchedOn = async () => (await page.system.welcome()).isSwitchedOn

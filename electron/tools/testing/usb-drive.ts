@@ -5,7 +5,7 @@ import { basename, join } from 'node:path'
 
 const run = (command: string, ...args: string[]) => execFileSync(command, args, { encoding: 'utf8' }).trim()
 
-/** A real file system that is mounted and unmounted like a USB drive. Its mount point stays. Needs `mayMount`. */
+/** A real file system that is mounted and unmounted like a USB drive. Its mount point is not removed. Requires `mayMount`. */
 export function makeUsbDrive() {
   const folder = mkdtempSync(join(tmpdir(), 'usb-drive-'))
   const [image, path, yes] = [join(folder, 'image'), join(folder, 'BOX OFFICE'), join(folder, 'yes')]
@@ -14,7 +14,7 @@ export function makeUsbDrive() {
   run('truncate', '-s', '900M', image)
   run('mkfs.ext4', '-q', image)
   const device = run('losetup', '--find', '--show', image)
-  // The kernel never calls a loop device removable, so that attribute is covered while the drive is plugged in.
+  // The kernel never reports a loop device as removable, so override that attribute while the drive is plugged in.
   const removable = realpathSync(`/sys/class/block/${basename(device)}/removable`)
   let isPluggedIn = false
   function pullOut(): void {

@@ -9,7 +9,7 @@ import { startTerminal, type TestTerminal, type TestTerminalOptions } from './te
 import { openSmallVenue, smallVenue } from './venue'
 import { workerCluster } from './worker-cluster'
 
-/** The fixture that each test gets. Everything that a test starts through it ends with the test. */
+/** The per-test fixture. Everything started through it is stopped when the test ends. */
 export interface VenueOfTest {
   readonly cluster: TestCluster
   readonly namespace: string
@@ -22,14 +22,14 @@ export interface VenueOfTest {
   ): Promise<TestTerminal>
   /** Everything under `prefix`. */
   all(prefix: string): Promise<KeyValue[]>
-  /** Who has a seat of the hall, or a place of another area. */
+  /** The claim on a seat in the hall, or on a place in another area. */
   claimOf(
     slot: number,
     areaId?: string,
   ): Promise<(Claim & Pick<KeyValue, 'leaseId' | 'modRevision'>) | undefined>
   /** The claims of the small venue's event, or of one of its areas. */
   claims(areaId?: string): Promise<(Claim & { slot: number })[]>
-  /** A proxy in front of the cluster; its faults end before the terminals do. */
+  /** A proxy in front of the cluster. Its faults are cleared before the terminals are stopped. */
   proxy(): Promise<FaultProxy>
 }
 
@@ -37,11 +37,11 @@ interface TestVenueOptions {
   floor?: number
   /** False if the tests write values that no terminal would. */
   audited?: boolean
-  /** For tests that back up: a backup of the worker's node would hold everything that its earlier tests wrote. */
+  /** For backup tests, because a backup of the worker's shared node would contain the data of all its earlier tests. */
   ownNode?: boolean
 }
 
-/** Puts the small venue on sale in a fresh namespace for each test of the calling file, and audits the books after each test. */
+/** Puts the small venue on sale in a fresh namespace for each test in the calling file, and audits the data after each test. */
 export function venueForEachTest({ floor, audited = true, ownNode = false }: TestVenueOptions = {}) {
   let cluster: TestCluster
   let keys: Connection
@@ -82,7 +82,7 @@ export function venueForEachTest({ floor, audited = true, ownNode = false }: Tes
       const terminal: TestTerminal = {
         ...started,
         async [Symbol.asyncDispose]() {
-          // The test may have ended the terminal already.
+          // The test may already have stopped the terminal.
           if (terminals.delete(terminal)) await started[Symbol.asyncDispose]()
         },
       }

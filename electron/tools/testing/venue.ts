@@ -3,10 +3,10 @@ import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 
-/** A day that stays ahead of every test run. */
+/** A date that stays in the future for the whole test run. */
 const inAWeek = () => new Date(Date.now() + 7 * 86_400_000).toISOString()
 
-/** The small venue of the tests: `hall` with two rows of ten seats, and `floor` for standing. */
+/** The small test venue, with two rows of ten seats in `hall` and standing places in `floor`. */
 export const smallVenue = {
   eventId: 'recital',
   hall: { areaId: 'hall', ticketType: 'hall', adultMinor: 40_00, childMinor: 20_00 },
@@ -111,7 +111,10 @@ export async function openSmallVenue(connection: Connection, floorCapacity = 200
   })
 }
 
-/** Changes a ticket type of the small venue past the terminals, as an import or an earlier release may have left it. */
+/**
+ * Changes one of the small venue's ticket types, bypassing the terminals, to simulate data left by an import or an
+ * earlier release.
+ */
 export async function changeTicketType(
   connection: Connection,
   type: string,

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 
-/** A web proxy that forwards nothing and counts its callers. */
+/** A web proxy that counts requests and forwards nothing. */
 export interface WebProxy extends AsyncDisposable {
   readonly asked: number
   /** The environment variables, in every spelling, that point programs at this proxy. */

@@ -5,15 +5,15 @@ import { RPCLink } from '@orpc/client/websocket'
 import { WebSocket } from 'ws'
 import type { TerminalClient } from '#shared/contract/index'
 
-/** A page without a screen: it talks to its terminal as the renderer does. */
+/** A headless page, which talks to its terminal as the renderer does. */
 export interface TestWindow {
   terminal: TerminalClient
   close(): Promise<void>
 }
 
 /**
- * Connects to a browser host by the address it would open in a browser.
- * @param line an open connection, where the host is on another computer
+ * Connects to a browser host at the address that it would open in a browser.
+ * @param line an open connection to use if the host is on another computer
  */
 export async function openWindow(address: string, line?: Socket): Promise<TestWindow> {
   const { origin, searchParams } = new URL(address)
@@ -21,7 +21,7 @@ export async function openWindow(address: string, line?: Socket): Promise<TestWi
   rpc.search = searchParams.toString()
   const socket = new WebSocket(rpc, { origin, ...(line && { createConnection: () => line }) })
   socket.binaryType = 'arraybuffer'
-  // Not `once`: it would reject when the connection fails, with nobody waiting for it.
+  // Avoid the `once` helper, which would cause an unhandled rejection if the connection failed.
   const ended = new Promise<void>(resolve => socket.once('close', () => resolve()))
   // ws implements the parts of the browser's WebSocket that the link uses.
   const terminal: TerminalClient = createORPCClient(new RPCLink({ websocket: socket as never }))

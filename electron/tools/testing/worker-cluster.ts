@@ -4,8 +4,8 @@ import { startCluster, type TestCluster } from './cluster'
 let shared: Promise<TestCluster> | undefined
 
 /**
- * The one node that all test files of a worker share, a namespace each. It is started when first asked for, and its
- * supervisor ends it with the worker.
+ * The single node shared by all of a worker's test files, each with its own namespace. It starts on first use, and its
+ * supervisor stops it when the worker exits.
  */
 export function workerCluster(): Promise<TestCluster> {
   shared ??= startCluster({ nodes: 1, under: inject('clustersFolder') })

@@ -14,11 +14,11 @@ import { useAction } from '../../ui/use-action'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 
-/** Every window shows the question, and one answer closes them all. */
+/** Every window shows the prompt, and answering it once closes them all. */
 const windows = new BroadcastChannel('ticketcd.closing')
 windows.onmessage = hide
 
-/** Whether this window or another one has unsaved changes. A window that begins to ask gets an answer from each other. */
+/** Whether this or any other window has unsaved changes. On mount, it queries the other windows. */
 function useIsUnsaved(): boolean {
   const [isElsewhere, setElsewhere] = useState(false)
   useEffect(() => {
@@ -51,7 +51,7 @@ async function end() {
   window.close()
 }
 
-/** Shown when somebody quits, or closes the last window of the till that runs the nodes. */
+/** Shown when a user quits, or closes the last window, on the till that runs the nodes. */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
   const { state, busy, run } = useAction((answer: () => Promise<void>) => answer())
   const isUnsaved = useIsUnsaved()

@@ -11,8 +11,8 @@ const rows: readonly KeyRow[] = keyTable
 const groups: readonly KeyGroup[] = ['sell', 'places', 'basket', 'tender', 'drawer', 'everywhere']
 
 /**
- * Lists every key with its action. The sheet covers the events and the venue, but not the keys, the basket or the tender:
- * the sale goes on, so the cashier can try a key while reading about it.
+ * Lists every shortcut with its action. The sheet covers the events and the seating plan, but not the keys, the basket or
+ * the payment panel, so the cashier can continue the sale and try a key while reading about it.
  */
 export function KeySheet() {
   return (

@@ -3,13 +3,13 @@ import { isModifier, pressedAt } from '../../ui/heard-keys'
 import { remember } from '../../ui/scanner/field'
 import { isOutsideFields, isStrayLetter } from './stray-letter'
 
-/* Digits are a count or a sum, unless a letter follows at once: `30 dec` and `12F` are searches. */
+/* Digits are a quantity or an amount, unless a letter follows immediately: `30 dec` and `12F` are searches. */
 
 const longestPauseMs = 1_000
 
 let run: { text: string; at: number; takeBack(): void } | undefined
 
-/** Notes a key, before the screen gets it. */
+/** Records a key press before the screen handles it. */
 export function noteDigits(event: KeyboardEvent): void {
   if (isModifier(event)) return
   const at = pressedAt(event)
@@ -20,7 +20,7 @@ export function noteDigits(event: KeyboardEvent): void {
   run = goesOn ? { text, at, takeBack: run?.takeBack ?? rememberSums() } : undefined
 }
 
-/** Takes the digits that were just typed out of the sum that they went into. @returns them as they were typed */
+/** Removes the digits just typed from the amount they were entered into. @returns the digits as typed */
 export function takeDigits(): string {
   const taken = run
   run = undefined

@@ -18,7 +18,7 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
   const dialog = useDeclared('dialogs').find(({ name }) => name === open)
   const isEntered = useOverlay(state => state.isEntered)
   useEffect(() => {
-    // Preloaded, because users start typing right after pressing the palette's key.
+    // Preload the palette, because users start typing right after pressing its shortcut.
     const timer = setTimeout(() => void loadPalette(), preloadAfterMs)
     return () => clearTimeout(timer)
   }, [])
@@ -32,7 +32,7 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
   )
 }
 
-/** Renders the open overlay while nobody is signed in. */
+/** Renders the open overlay when no user is signed in. */
 export function OverlayForAnybody() {
   const open = useOverlay(state => state.open)
   const dialog = useDeclared('dialogs').find(({ name }) => name === open)

@@ -1,6 +1,6 @@
 import type { ChordEvent } from '../../ui/chord'
 
-/** What takes letters itself. A field for sums does not, and the hall's drawing board is a field. */
+/** Elements that handle letter keys themselves. Amount fields do not, and the hall editor's canvas is treated as a field. */
 const fields =
   'input:not([type=checkbox], [type=radio], [data-digits-only]), textarea, select, [role=menu], [role=menu] *'
 const overScreen = '[role$=dialog], [data-takes-letters]'
@@ -9,9 +9,9 @@ const overScreen = '[role$=dialog], [data-takes-letters]'
 const isLetter = ({ key, ctrlKey, altKey, metaKey }: ChordEvent): boolean =>
   /^\p{L}$/u.test(key) && ctrlKey === altKey && !metaKey
 
-/** Whether nothing would take a letter now. */
+/** Whether no element would currently handle a letter key. */
 export const isOutsideFields = (): boolean =>
   !document.activeElement?.matches(fields) && !document.querySelector(overScreen)
 
-/** Whether a key types a letter that no field would get. */
+/** Whether a key types a letter that no field would receive. */
 export const isStrayLetter = (press: ChordEvent): boolean => isLetter(press) && isOutsideFields()

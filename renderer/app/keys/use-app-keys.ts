@@ -40,7 +40,7 @@ export function useAppKeys(): void {
       if (isKeptFromBrowser(event)) event.preventDefault()
     }
     const stopHearing = hearKeys('shell', event => {
-      // Added again, to run after the listeners of screens that were opened since.
+      // Re-add the listener, so that it runs after those of screens opened since.
       window.removeEventListener('keydown', last)
       window.addEventListener('keydown', last)
       noteDigits(event)
@@ -62,7 +62,7 @@ export function useAppKeys(): void {
       }
       const command = commandOf(event, focusPlace(focused))
       if (!command || rowOf(command.does).group !== 'everywhere') return false
-      // In a training, the key for leaving the till to somebody else leaves the training.
+      // In training mode, the shortcut for switching cashier exits training.
       if (command.does === 'cashier' && trainingId)
         void import('../../stores/training').then(({ leaveTraining }) => leaveTraining())
       else carryOut(command)

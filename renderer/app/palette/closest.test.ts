@@ -14,7 +14,7 @@ it.each([
   ['en', 'leave', []],
   ['en', 'logo', []],
   ['de', 'mehrwertst', ['Steuer']],
-] as const)('finds a setting in %s by “%s”, the closest first', (language, typed, titles) => {
+] as const)('finds a setting in %s by “%s”, best match first', (language, typed, titles) => {
   const { settingsText, otherWordsText, venueFieldsText } = catalogues[language]
   const groups = (['house', 'tax', 'printer'] as const).map(name => ({
     heading: name,
@@ -30,14 +30,14 @@ it.each([
   ['en', 'company address', 'address'],
   ['en', 'house', 'title'],
   ['de', 'IBAN', 'bankAccount'],
-] as const)('knows in %s which field “%s” asks for', (language, typed, field) => {
+] as const)('identifies in %s which field “%s” refers to', (language, typed, field) => {
   const { settingsText, otherWordsText, venueFieldsText } = catalogues[language]
   expect(labelAsked(typed, settingsText.house, otherWordsText.house, venueFieldsText)).toBe(
     settingsText.house[field],
   )
 })
 
-it('does not take “logo” for “log out”', () => {
+it('does not match “logo” to “log out”', () => {
   const entries = [{ title: 'Sign out', also: catalogues.en.otherWordsText.signOut, needsWholeWord: true }]
   const found = ['logo', 'logout', 'log off', 'sign'].map(
     typed => closest(typed, [{ heading: '', entries }]).length,

@@ -2,34 +2,37 @@ import { answersTo, joined } from '#shared/base/folded'
 
 export interface SearchableItem {
   title: string
-  /** Other words for it. */
+  /** Synonyms. */
   also?: string | undefined
-  /** The beginning of another word does not find it: `logo` is not `log out`. */
+  /** Synonyms must match in full, so that `logo` does not find `log out`. */
   needsWholeWord?: boolean
-  /** The labels that stand on it. */
+  /** The labels shown on it. */
   labels?: readonly string[]
 }
 
 const furthest = 3
 
-/** 0: its title matches, 1: the first other word for it, 2: any of those, 3: they and a label. Below zero: nothing does. */
+/**
+ * 0 if the title matches, 1 for the first synonym, 2 for the title and any synonyms, and 3 for those plus a label.
+ * Negative if nothing matches.
+ */
 function distance(typed: string, { title, also = '', labels = [], needsWholeWord }: SearchableItem): number {
   const all = `${title} ${also}`
   const texts = [[title], also.split(',', 1), [all], labels.map(label => `${all} ${label}`)]
   const far = texts.findIndex(group => group.some(text => answersTo(typed, text)))
-  // A whole word goes before the beginning of another.
+  // A whole-word match ranks above a prefix match.
   const isWhole = also.split(',').some(word => joined(word) === joined(typed))
   if (needsWholeWord && !isWhole && far > 0) return -1
-  // A title that was typed whole goes before one that only has its words.
+  // An exact title match ranks above a title that merely contains the words.
   if (far === 0) return joined(title) === joined(typed) ? 0 : 0.1
   return isWhole && far > 0 ? far / furthest : far
 }
 
-/** Words that say what to do with a thing, and not which thing: `change the VAT`. */
+/** Verbs that name an action rather than its target, as in `change the VAT`. */
 const verbs =
   /^(?:change|edit|set(?: up)?)\s+(?:the |my |our |an? )?(?=\S)|\s+(?:ändern|einstellen|einrichten|bearbeiten)$/i
 
-/** The entries that match, closest first. The group with the closest entry comes first too, so that Enter takes it. */
+/** The matching entries, best first. The group with the best match also comes first, so that Enter selects that match. */
 export function closest<Entry extends SearchableItem>(
   typed: string,
   groups: readonly { heading: string; entries: readonly Entry[] }[],
@@ -50,11 +53,11 @@ export function closest<Entry extends SearchableItem>(
   }))
 }
 
-/** The labels in a card's part of the catalogue: its texts that are no sentences. */
+/** The labels in a card's section of the catalogue, meaning the strings that are not sentences. */
 const labelsIn = (words: object): [key: string, label: string][] =>
   Object.entries(words).filter(([, text]) => typeof text === 'string' && !text.endsWith('.'))
 
-/** What finds a card of the settings. `also` are other words for the card, and `ofFields` for its labels, by key. */
+/** The search terms for a settings card. `also` has synonyms for the card, and `ofFields` has synonyms for its labels, by key. */
 export const namedCard = (
   words: { title: string },
   also: string,
@@ -65,7 +68,7 @@ export const namedCard = (
   labels: labelsIn(words).map(([, label]) => label),
 })
 
-/** The label of that card which was asked for, or its title if the whole card was. */
+/** The card's label that matches the search, or its title if the search matches the card as a whole. */
 export function labelAsked(
   typed: string,
   words: { title: string },

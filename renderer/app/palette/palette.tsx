@@ -12,7 +12,7 @@ import { paletteText } from '../../ui/text'
 import type { PaletteEntry } from './entry'
 import { useGroups } from './use-groups'
 
-/** Finds any event, order, customer, page or setting, and runs any action that is possible now. It takes all keys while open. */
+/** Finds any event, order, customer, page or setting, and runs any available action. It captures all keys while open. */
 export function Palette({ screens }: { screens: readonly Screen[] }) {
   return (
     <Dialog.Root open onOpenChange={open => open || closeOverlay()}>
@@ -36,7 +36,7 @@ export function Palette({ screens }: { screens: readonly Screen[] }) {
 
 function askManual() {
   closeOverlay()
-  // Runs after the focus has returned to where it was.
+  // Runs once the focus has been restored.
   setTimeout(searchManual)
 }
 
@@ -53,7 +53,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
     if (active) listRef.current?.querySelector('[data-active]')?.scrollIntoView({ block: 'nearest' })
   }, [active])
 
-  // Enter may come before the search has answered: then the first match is opened once it has.
+  // If Enter is pressed before the results arrive, open the first match when they do.
   const isAwaited = useOverlay(state => state.isEntered)
   useEffect(() => {
     if (!isAwaited || search === 'old') return

@@ -5,20 +5,20 @@ import type { Finder, SearchResult } from '../../ui/finder'
 const debounceMs = 100
 
 /**
- * `old`: the first result may still change, because it is for an earlier text or a finder above it has not answered.
- * `partial`: only later finders have yet to answer.
+ * `old`: the first result may still change, because it is for an earlier query or a higher-ranked finder is pending.
+ * `partial`: only lower-ranked finders are pending.
  */
 export type SearchStatus = 'old' | 'partial' | 'complete'
 
-/** What one finder found, under its heading. */
+/** One finder's results, with its heading. */
 export interface FoundGroup {
   heading: string
   found: readonly SearchResult[]
 }
 
 /**
- * Each finder's results for `text`, as soon as it answers. Its previous results stay until then, so that the list does
- * not flicker. A finder that fails has no results, and does not affect the others.
+ * Each finder's results for `text`, as soon as they arrive. The previous results are kept until then, so that the list
+ * does not flicker. A finder that fails has no results and does not affect the others.
  */
 export function useFound(finders: readonly Finder[], text: string): { groups: FoundGroup[]; search: SearchStatus } {
   const wanted = text.trim()

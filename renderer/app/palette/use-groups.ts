@@ -19,7 +19,7 @@ export interface PaletteGroup {
   entries: readonly PaletteEntry[]
 }
 
-/** Everything that matches `text`: the finders' results, the actions that are possible now, screens and settings. */
+/** Everything that matches `text`: the finders' results, available actions, screens and settings. */
 export function useGroups(screens: readonly Screen[], text: string): { groups: PaletteGroup[]; search: SearchStatus } {
   const [location, navigate] = useLocation()
   const finders = useDeclared('finders')
@@ -28,7 +28,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: P
     [finders, screens],
   )
   const { groups: found, search } = useFound(asked, text)
-  // Navigates at once, so that the next key goes to the new screen and not to the old one.
+  // Navigate immediately, so that the next key goes to the new screen rather than the old one.
   const open = (path: string) => () => {
     navigate(path)
     closeOverlay()
@@ -71,7 +71,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: P
     }),
   )
   const menu = useMenuActions().filter(({ title, keys }) =>
-    // Only the whole word, so that a name which begins like it finds nothing else.
+    // Match only the whole word, so that searching for a name with the same prefix does not also find Help.
     onlyFinds
       ? title === appText.help && answersTo(title, text)
       : !(keys && actions.some(action => action.keys === keys)),
@@ -91,7 +91,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: P
       })),
     }),
   )
-  // A report that only mentions the words goes after the settings and actions: `VAT` opens the setting.
+  // A report that only mentions the words ranks below settings and actions, so `VAT` opens the setting.
   const isLoose = ({ heading, entries }: PaletteGroup) =>
     heading === appText.screens.reports && !entries.some(({ title }) => answersTo(text, title))
   const all: PaletteGroup[] = [
@@ -105,7 +105,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: P
     ]),
     ...things.filter(isLoose),
   ]
-  // A screen's whole name means that screen, although `tonight` also finds today's events.
+  // A screen's exact name selects that screen, even though `tonight` also finds today's events.
   const named = isWide ? screens.find(({ name }) => folded(name) === folded(text.trim())) : undefined
   const isNamed = ({ entries }: PaletteGroup) => Number(entries.some(({ id }) => id === named?.path))
   all.sort((one, other) => isNamed(other) - isNamed(one))

@@ -12,7 +12,7 @@ import { afterClosing, type PaletteEntry } from './entry'
 const { menu } = appText
 const also = laterText.otherWordsText
 
-/** All that the user's menu does. */
+/** The user menu's actions. */
 export function useMenuActions(): PaletteEntry[] {
   const user = useUser()
   const [, navigate] = useLocation()
@@ -22,7 +22,7 @@ export function useMenuActions(): PaletteEntry[] {
       title: label,
       keys,
       run() {
-        // At once, so that the next keys reach the dialog that it opens.
+        // Close immediately, so that the next keys reach the dialog that the action opens.
         closeOverlay()
         if (user) choose(user, navigate)
       },

@@ -14,12 +14,12 @@ interface PaletteDestination extends Pick<PaletteEntry, 'title'> {
   path: string
   also?: keyof typeof words.otherWordsText
   needs?: RequiredRole
-  /** The page of its screen that it stands on. */
+  /** The page it appears on within its screen. */
   on?: string
   prepare?(): void
 }
 
-/** Every action, page and setting that the capabilities declare, as far as this user may open it. */
+/** Every declared action, page and setting that this user may open. */
 export function usePlaces(screens: readonly Screen[], typed: string, open: (path: string) => void) {
   const role = useUser()?.role
   const entryOf = ({ title, path, also, needs, on, prepare }: PaletteDestination): PaletteEntry[] => {

@@ -3,27 +3,30 @@ import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { type ScanTargetField, focusedField, setValue } from '../../ui/scanner/field'
 import { guess, type Recognised } from './recognise'
 
-/** What a field asks for with `data-takes-scans`. Any other scan is handled as if the field had no focus. */
+/**
+ * The kinds of scan accepted for each value of `data-takes-scans`. Any other scan is handled as if the field were not
+ * focused.
+ */
 const wanted: Record<string, readonly Recognised['is'][] | undefined> = {
   order: ['order'],
   'known-code': ['gift', 'voucher'],
-  // Gift cards that are bought ready printed often carry a product's number.
+  // Pre-printed gift cards often have a product barcode.
   'any-code': ['gift', 'voucher', 'code', 'product'],
   test: ['test', 'code', 'text', 'other', 'product'],
 }
 
-/** Whether the focused field waits for a gift card or a voucher, and the venue has none with this code. */
+/** Whether the focused field expects a gift card or voucher, and the venue has none with this code. */
 export const isUnknownCard = ({ is }: Recognised): boolean =>
   focusedField()?.dataset.takesScans === 'known-code' && (is === 'code' || is === 'product')
 
-/** Whether fast keys without Enter or Tab were a scan: the field asks for one, or they look like a barcode. */
+/** Whether a burst of keys without Enter or Tab was a scan, because the field expects one or the keys look like a barcode. */
 export const isScanIn = (field: ScanTargetField, scan: ScannerBurst): boolean =>
   field.dataset.takesScans !== undefined || !['code', 'text', 'other'].includes(guess(scan).is)
 
 /**
- * Puts a code into the focused field, in place of its text, if the field asks for such a code. One with `data-awaits-scan`
- * needs no focus. One with `data-scan-enters` then gets Enter, whatever the scanner ends with.
- * @returns whether the field took it
+ * Replaces the focused field's text with a code, if the field accepts that kind of code. A field with `data-awaits-scan`
+ * need not be focused. A field with `data-scan-enters` then receives Enter, regardless of the scanner's suffix.
+ * @returns whether the field accepted the code
  */
 export async function fill({ is, code }: Recognised): Promise<boolean> {
   const field = [focusedField(), document.querySelector<ScanTargetField>('[data-awaits-scan]')].find(field =>
@@ -31,7 +34,7 @@ export async function fill({ is, code }: Recognised): Promise<boolean> {
   )
   if (!field) return false
   setValue(field, code)
-  // React renders the new value first.
+  // Let React render the new value first.
   await Promise.resolve()
   if (field.dataset.scanEnters !== undefined)
     pressAgain(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }), 'next-screen')

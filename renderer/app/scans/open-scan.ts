@@ -10,14 +10,14 @@ import { failureSentence } from '../../ui/text/failures'
 import { fill, isUnknownCard } from './fields'
 import { guess, type Recognised, recognise } from './recognise'
 
-/** Where a scanned code leads, or the sentence for one that leads nowhere. */
+/** The path that a scanned code opens, or a message if it opens nothing. */
 type ScanDestination = { path: string } | { says: string }
 
 /** How much of a code a message shows: a signed code is long, and its beginning identifies it. */
 const toldCharacters = 24
 const told = (code: string) => (code.length > toldCharacters ? `${code.slice(0, toldCharacters)}…` : code)
 
-/** Gives a scan to the focused field, if that asks for it; otherwise looks up what it belongs to. */
+/** Passes a scan to the focused field if the field accepts it. Otherwise looks up what the code belongs to. */
 export async function openScan(scan: ScannerBurst): Promise<ScanDestination | 'filled'> {
   try {
     const recognised = await recognise(scan)
@@ -33,7 +33,7 @@ export async function openScan(scan: ScannerBurst): Promise<ScanDestination | 'f
   }
 }
 
-/** During a sale or an order's payment, a gift card pays and a voucher counts, as if their key had been pressed first. */
+/** During a sale or an order payment, applies a scanned gift card or voucher as if its shortcut had been pressed first. */
 async function usedInSale(scanned: Recognised): Promise<boolean> {
   const isAtCounter = location.hash.startsWith('#/counter')
   const key = isAtCounter && possibleNow().find(({ row }) => row.does === scanned.is)

@@ -3,7 +3,7 @@ import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { readingsOf, type ScanDecoding } from '../../ui/scanner/strokes'
 import { bestOf, longestCode, type CodeFormat } from './shapes'
 
-/** What was scanned: a gift card or voucher of this venue, or else what it looks like. */
+/** An identified scan: one of this venue's gift cards or vouchers, or otherwise a guess based on its format. */
 export interface Recognised {
   is: CodeFormat | 'gift' | 'voucher'
   code: string
@@ -13,19 +13,19 @@ export interface Recognised {
 
 const storageName = 'ticketcd.scanner'
 
-/** The readings of a scan's first code. The way in which the scanner was last seen to work comes first. */
+/** The possible readings of a scan's first code, starting with the scanner's last known mode. */
 const readingsIn = ({ codes: [strokes = []] }: ScannerBurst) =>
   readingsOf(strokes, (localStorage.getItem(storageName) ?? undefined) as ScanDecoding | undefined)
 
-/** What a scan looks like, without asking the terminal. */
+/** Guesses a scan's type from its format, without querying the terminal. */
 export function guess(scan: ScannerBurst): Recognised {
   const { shape, text } = bestOf(readingsIn(scan))
   return { is: isSeveral(scan) ? 'several' : shape, code: text }
 }
 
 /**
- * Asks the terminal which reading it knows. The look alone cannot tell: with Y and Z exchanged, a ticket's code or a
- * gift card's still looks right.
+ * Asks the terminal which reading it recognises. The format is not enough, because a ticket or gift card code still looks
+ * valid with Y and Z swapped.
  */
 export async function recognise(scan: ScannerBurst): Promise<Recognised> {
   if (isSeveral(scan)) return guess(scan)
@@ -35,7 +35,7 @@ export async function recognise(scan: ScannerBurst): Promise<Recognised> {
   const { shape, text } = bestOf(readings)
   const proven = known?.reading ?? (shape === 'order' || shape === 'test' ? text : undefined)
   const way = readings.find(reading => reading.text === proven)?.way
-  // Remembered for codes that nobody knows yet, such as a new gift card's.
+  // Remember the mode for codes that are not registered yet, such as a new gift card's.
   if (way && readings.length > 1) localStorage.setItem(storageName, way)
   if (!known) return { is: shape, code: text }
   const { kind, code, reading, isTicketToo } = known
@@ -43,6 +43,6 @@ export async function recognise(scan: ScannerBurst): Promise<Recognised> {
   return { is: kind, code, ...(isTicketToo && { ticket: { is: 'order', code: reading } }) }
 }
 
-/** A code that the scanner has read twice is one code. */
+/** The same code scanned twice is treated as one code. */
 const isSeveral = ({ codes }: ScannerBurst) =>
   new Set(codes.map(strokes => strokes.map(({ key }) => key).join(''))).size > 1

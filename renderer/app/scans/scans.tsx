@@ -15,18 +15,18 @@ import { openScan } from './open-scan'
 
 const shownForMs = 10_000
 
-/** A busy computer may deliver a scan's first letters long before the others. They have then begun a search. */
+/** A busy computer may deliver a scan's first letters long before the rest, in which case they will have opened a search. */
 function closeSearchBegunBy({ codes }: ScannerBurst): void {
   const { open, onlyFinds, text } = useOverlay.getState()
   const typed = codes[0]?.map(({ key }) => key).join('')
-  // The search also takes a sum that was typed just before the scan.
+  // The search text may also include an amount typed just before the scan.
   const isBegun = [text, text.replace(/^[\d., ]+/, '')].some(start => typed?.startsWith(start))
   if (open === 'palette' && onlyFinds && isBegun) closeOverlay()
 }
 
 /**
- * Opens a scanned code from any screen. If it opens nothing, a notice shows the code and what to do. Keys that were
- * lost after the scan are reported too.
+ * Opens a scanned code from any screen. If there is nothing to open, a notice shows the code and what to do. Also reports
+ * keystrokes lost after the scan.
  */
 export function Scans() {
   const [, navigate] = useLocation()
@@ -39,7 +39,7 @@ export function Scans() {
     const { hash } = window.location
     const isOpened = openScan(heard).then(opened => {
       if (opened === 'filled') return true
-      // Do not navigate if the user has scanned another code or gone elsewhere meanwhile.
+      // Do not navigate if the user has since scanned another code or moved to another screen.
       if (scans.current !== scan || window.location.hash !== hash) return false
       if ('path' in opened) {
         closeOverlay()

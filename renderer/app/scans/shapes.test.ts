@@ -34,7 +34,7 @@ const scanners: Scanner[] = [
   ...(['german', 'french'].includes(scanner.computer) ? [{ ...scanner, capsLock: 'digits' } as const] : []),
 ])
 
-it.each(scanners)('%o is understood, with and without the kind of code before it', scanner => {
+it.each(scanners)('%o is recognised with and without a symbology prefix', scanner => {
   for (const prefix of ['', ']Q1', ']C0', ']E0', ']d2']) {
     for (const [text, shape] of [
       ['T01-R000167', 'order'],
@@ -44,13 +44,13 @@ it.each(scanners)('%o is understood, with and without the kind of code before it
       [testTicketCode, 'test'],
     ] as const)
       expect(bestOf(read(prefix + text, scanner))).toMatchObject({ text, shape })
-    // Of these, the terminal chooses the reading that it knows.
+    // For these codes, the terminal picks the reading that it recognises.
     for (const text of [ticket, 'K7YQ-3MZW-A6X2', 'Mini_26.b'])
       expect(read(prefix + text, scanner).map(reading => reading.text)).toContain(text)
   }
 })
 
-it('reads a code that nobody knows yet in the way that the scanner was last seen to work', () => {
+it('reads an unregistered code using the scanner’s last known mode', () => {
   expect(bestOf(read('XYZ123', { computer: 'german' }, 'us')).text).toBe('XYZ123')
   expect(bestOf(read('XYZ123', { computer: 'german', setTo: 'german' }, 'layout')).text).toBe('XYZ123')
 })
@@ -71,7 +71,7 @@ describe.each<KeyboardLayout>(['us', 'german', 'french', 'russian'])('on a %s co
     ['code', 'digits with a wrong check digit', '4006381333932'],
     ['code', 'a gift card that ends like a number', 'GIFT26-000123'],
     ['text', 'a web address', 'https://example.org/?a=1'],
-  ])('sees %s in %s', (shape, _, text) => {
+  ])('detects the %s shape in %s', (shape, _, text) => {
     expect(bestOf(read(text, { computer })).shape).toBe(shape)
   })
 })

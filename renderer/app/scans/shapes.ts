@@ -2,24 +2,24 @@ import { id } from '#shared/base/ids'
 import { isTestTicket, scannedTicket } from '#shared/codes/ticket-code'
 import type { DecodedScan } from '../../ui/scanner/strokes'
 
-/** `T01`; the demo has `F01`, and `populate` makes `P1-3`. */
+/** Such as `T01`. The demo uses `F01`, and `populate` generates ids like `P1-3`. */
 const terminalId = String.raw`(?:[A-Z]\d{2,}|P\d+-\d+)`
-/** The number of an order, a receipt or an invoice, with all its digits. Half of `T01-000123` must not open order 1. */
+/** A complete order, receipt or invoice number. A partial `T01-000123` must not open order 1. */
 const number = String.raw`${terminalId}-[RI]?\d{6,}`
 const matches = (pattern: string) => (text: string) => new RegExp(pattern, 'i').test(text)
 
-/** No ticket's code is longer. */
+/** The maximum length of a ticket code. */
 export const longestCode = 400
 
-/** What a text looks like, before anybody is asked. The first shape that fits counts; earlier ones are more telling. */
+/** Classifies text by its format alone, without a lookup. The first match wins, so more specific shapes come first. */
 const shapes = {
-  /** A guest's code is the number with eight more characters. People type 0 and 1 for their O and I. */
+  /** A customer's code is the order number plus eight characters. Customers often type 0 and 1 for O and I. */
   order: (text: string) => matches(`^${number}(-[A-Z0-7]{8})?$`)(text) || scannedTicket(text) !== undefined,
   test: isTestTicket,
   several: (text: string) =>
     matches(`^${number}[\\]A-Z]|\\w{8}${number}$`)(text) ||
     [...text.slice(0, longestCode)].some((_, end) => scannedTicket(text.slice(0, end))),
-  /** The beginning or the end of a number, or a piece of a ticket's code. */
+  /** The start or end of a number, or a fragment of a ticket code. */
   part: matches(String.raw`^([A-Z]\d{2,3}(-[RI]?\d{0,5})?|\d{0,2}-[RI]?\d{6}|[A-Z2-7]{32,})$`),
   product: isProductNumber,
   /** It could be a voucher or a gift card. */
@@ -31,7 +31,7 @@ const shapes = {
 
 export type CodeFormat = keyof typeof shapes
 
-/** The reading with the most telling shape; of equals, the first. */
+/** The reading with the most specific shape. The first one wins a tie. */
 export function bestOf(readings: readonly DecodedScan[]): DecodedScan & { shape: CodeFormat } {
   for (const shape of Object.keys(shapes) as CodeFormat[]) {
     const reading = readings.find(({ text }) => shapes[shape](text))
@@ -40,7 +40,7 @@ export function bestOf(readings: readonly DecodedScan[]): DecodedScan & { shape:
   throw new Error('Every scan has a reading')
 }
 
-/** An EAN, UPC or ISBN: its last digit checks the others. */
+/** Whether the text is an EAN, UPC or ISBN with a valid check digit. */
 function isProductNumber(text: string): boolean {
   if (!/^(\d{8}|\d{12,14})$/.test(text)) return false
   return [...text].reverse().reduce((sum, digit, at) => sum + Number(digit) * (at % 2 ? 3 : 1), 0) % 10 === 0

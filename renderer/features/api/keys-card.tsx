@@ -15,7 +15,7 @@ import { ShareForm } from './share-field'
 const { keys: text, share } = programsText
 
 interface KeysCardProps {
-  /** Undefined until they are read. */
+  /** Undefined until loaded. */
   keys: readonly ApiKey[] | undefined
   unpaid: readonly KeyReservations[]
   reading: ActionState
@@ -23,7 +23,7 @@ interface KeysCardProps {
   onRevoked(keyId: string): void
 }
 
-/** The venue's keys. */
+/** The venue's API keys. */
 export function KeysCard({ keys, unpaid, reading, onChanged, onRevoked }: KeysCardProps) {
   const [editedId, setEditedId] = useState<string>()
   const edited = keys?.find(key => key.keyId === editedId)

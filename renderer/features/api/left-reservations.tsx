@@ -10,7 +10,7 @@ import { useAction } from '../../ui/use-action'
 
 const text = programsText.left
 
-/** Offers to release what revoked keys have reserved, for as long as any of it is left. */
+/** Offers to release reservations made with revoked keys, for as long as any remain. */
 export function LeftReservations({
   left,
   onChanged,

@@ -34,7 +34,7 @@ interface NewKeyFormProps {
   onMade(made: MadeKey): void
 }
 
-/** Makes a key, and shows the secret of `made`. */
+/** Creates an API key, and shows the secret of `made`. */
 export function NewKeyForm({ keys, made, onMade }: NewKeyFormProps) {
   const [tries] = useState(createTryIds)
   const { draft, field, action, submit } = useForm({

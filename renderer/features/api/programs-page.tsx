@@ -9,16 +9,16 @@ import { KeysCard } from './keys-card'
 import { type MadeKey, NewKeyForm } from './new-key-form'
 import { ServerCard } from './server-card'
 
-/** Another till or a command may make a key, and a shop reserves all the time. */
+/** Poll, because another till or a command may create a key, and shops make reservations all the time. */
 const readEveryMs = 3_000
 
-/** This till's server, and the venue's keys for the API. */
+/** This till's server, and the venue's API keys. */
 export function ProgramsPage() {
   const server = useVenueServer()
   const [changes, setChanges] = useState(0)
   const now = useNow(readEveryMs)
   const { answer, state } = useRead(() => terminal.apiKeys.list(), `${changes} ${now}`)
-  // Its secret is shown until it is revoked, the next key is made, or the page is left.
+  // The new key's secret is shown until the key is revoked, another key is created, or the user leaves the page.
   const [made, setMade] = useState<MadeKey>()
   const readAgain = () => setChanges(before => before + 1)
   const onMade = (key: MadeKey) => {

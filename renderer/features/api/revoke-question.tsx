@@ -18,7 +18,7 @@ interface RevokeQuestionProps {
   onKept(): void
 }
 
-/** Says what revoking a key ends and leaves. A stolen key can be revoked before that is counted. */
+/** Explains what revoking a key does and does not cancel. A stolen key can be revoked without waiting for the counts to load. */
 export function RevokeQuestion({
   of: { keyId, name },
   reservedPlaces,
@@ -47,7 +47,7 @@ export function RevokeQuestion({
       </Callout>
       <FailureCallout state={state} />
       <FailureCallout state={revoke.state} />
-      {/* The question grows when the counts come. */}
+      {/* The prompt grows when the counts arrive. */}
       <div key={state.status} ref={reveal} />
     </>
   )

@@ -21,7 +21,7 @@ const text = programsText.server
 const reaches = ['off', 'computer', 'network'] as const
 const sites = ['servesApi', 'servesWindow'] as const
 
-/** Turns this till's server on and off, and says what is encrypted. */
+/** Turns this till's server on and off, and shows what is encrypted. */
 export function ServerCard({ server }: { server: ServerState }) {
   const [changes, setChanges] = useState<Partial<ServerDraft>>({})
   const draft = { ...draftOf(server.settings), ...changes }

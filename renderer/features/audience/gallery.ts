@@ -5,7 +5,7 @@ import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { longNames } from '../../gallery/troubles'
 
-/** The recorded till is a machine in the foyer, and its guest has the recorded basket. */
+/** Sets up the recorded till as a foyer kiosk whose customer has the recorded basket. */
 function inFoyer({ answers, seated, basket }: Recording) {
   const welcome = { ...answers['system.welcome'], rules: usualAudienceRules }
   Object.assign(answers, {
@@ -37,7 +37,7 @@ function orderIn({ seated, basket }: Recording, fate: Partial<CustomerPerformanc
   }
 }
 
-/** A customer's own browser, with tickets for a postponed night and the money of a cancelled one. */
+/** A customer's own browser, with tickets for a postponed performance and a refund for a cancelled one. */
 function withPurchases(recording: Recording) {
   inFoyer(recording)
   const { answers, basket } = recording

@@ -11,7 +11,7 @@ import { useDraft } from '../settings/parts/use-draft'
 const text = settingsText.window
 type KioskRuleName = keyof KioskRules
 
-/** Each rule's unit on the card, and how many of the stored unit that is. */
+/** Each rule's display unit, and its size in stored units. */
 const units = {
   placesAtMost: [text.places, 1],
   reservedAtMost: [text.places, 1],
@@ -37,7 +37,7 @@ function problemsOf(rules: KioskRules) {
   return Object.fromEntries(wrong.map(name => [name, say[name]]))
 }
 
-/** Sets what guests may hold and reserve at the kiosk. */
+/** Sets what customers may hold and reserve at the kiosk. */
 export function AudienceCard() {
   const [now, setNow] = useState(usualAudienceRules)
   const load = useAction(async () => setNow(await terminal.audienceDesk.rules()))

@@ -5,7 +5,7 @@ import { Disconnected } from '../../transport/failures'
 import { catalogue, worded } from '../../ui/text/language'
 import { named, text } from './words'
 
-/** What a guest is told. With a `code`, the staff has something to do: docs/office/kiosk.md says what. */
+/** An error message for a customer. A `code` means that staff need to act, as described in docs/office/kiosk.md. */
 export interface KioskError extends Sentence {
   code?: string
 }
@@ -29,7 +29,10 @@ export const outOfOrder = (what: keyof typeof codes): KioskError => ({
 export const notPaid = (why: CardProblem): KioskError =>
   why === 'declined' || why === 'aborted' ? text.refused[why] : outOfOrder('noCardTerminal')
 
-/** Whatever a call rejected with, in a guest's words. The staff's sentences name keys, tills and other people. */
+/**
+ * Turns any call failure into a message for customers. The staff messages are unsuitable because they mention keys, tills
+ * and other people.
+ */
 export function troubleOf(failure: unknown): KioskError {
   if (failure instanceof Disconnected) return outOfOrder('notConnected')
   if (isRefusal(failure, 'WINDOW_CANNOT')) {
@@ -55,7 +58,7 @@ export function troubleOf(failure: unknown): KioskError {
     const { reason } = failure.data
     return text.waitingList.refused[reason === 'listed' || reason === 'changed' ? reason : 'closed']
   }
-  // Only guests meet these, so their usual sentences are a guest's.
+  // Only customers get these refusals, so the standard messages are already written for them.
   const { refusalText } = catalogue
   if (isRefusal(failure, 'MAIL_CODE_WRONG')) return refusalText.MAIL_CODE_WRONG(failure.data)
   if (isRefusal(failure, 'MAIL_CODE_PAUSED')) return refusalText.MAIL_CODE_PAUSED(failure.data)

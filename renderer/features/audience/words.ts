@@ -1,4 +1,4 @@
-/* The window changes its language without a reload, which would end the visit. Read these while rendering. */
+/* The kiosk changes language without a reload, which would end the visit. Always read these during rendering. */
 
 import type { Language } from '#shared/base/language'
 import * as english from '#shared/languages/en/audience'
@@ -26,7 +26,7 @@ export const money = (minor: number, currency: string) => catalogue.format.forma
 /** `19:30` */
 export const timeOf = (instant: Instant) => date(instant, { hour: '2-digit', minute: '2-digit' })
 
-/** `Today`, `Tomorrow`, else `Fri 4 Dec` or `Friday 4 December`; with the year where that could be mistaken. */
+/** `Today`, `Tomorrow`, or a date such as `Fri 4 Dec` or `Friday 4 December`. Includes the year if it would be ambiguous. */
 export function dayOf(instant: Instant, length: 'short' | 'long' = 'short'): string {
   const days = daysBetween(Date.now(), instant, timeZone)
   if (days === 0) return catalogue.commonText.today

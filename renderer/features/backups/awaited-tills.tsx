@@ -15,7 +15,7 @@ const tries = createTryIds()
 
 type MissingSalesTills = Pick<MissingSales, 'tills'>
 
-/** Tills that have yet to report their sales. Each is awaited until an admin says that it will not come back. */
+/** Tills that have yet to report their sales. Each stays pending until an admin confirms that it will not come back. */
 export function AwaitedTills({ tills }: MissingSalesTills) {
   const isShared = useComputers(({ topology }) => topology?.isShared)
   const { title, about, aboutShared, giveUp } = backupsText.awaited
@@ -27,7 +27,7 @@ export function AwaitedTills({ tills }: MissingSalesTills) {
   )
 }
 
-/** What is left to do for tills that will not come back. */
+/** The remaining tasks for tills that will not come back. */
 export function TillsToReenter({ tills }: MissingSalesTills) {
   const { reentry } = leftOpenText
   return (

@@ -19,7 +19,7 @@ export function BackupsPage() {
   const [chosenName, setChosenName] = useState<string>()
   const chosen = now?.backups.find(({ name }) => name === chosenName)
   const { tills, toReenter } = useMissing()
-  /** A till that may not take backups needs no folder, but one that was named can be taken away. */
+  /** A till that is not allowed to take backups needs no folder, but a folder that is already set can still be removed. */
   const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
   const isGuided = now?.runBy === 'this-till' || now?.runBy === 'computers'
@@ -34,7 +34,7 @@ export function BackupsPage() {
       {now && (
         <div className="grid min-h-0 grow auto-rows-max grid-cols-[minmax(0,1fr)_--spacing(84)] items-start gap-3 overflow-y-auto">
           <div className="col-span-2 grid gap-3 empty:hidden">
-            {/* An awaited till may still bring the sales of one that was given up. */}
+            {/* A pending till may still supply the sales of a till that was written off. */}
             {tills.length > 0 ? (
               <AwaitedTills tills={tills} />
             ) : (

@@ -10,7 +10,7 @@ const lookEveryMs = 2_000
 
 type DriveListing = RemovableDrive[] | 'unknown'
 
-/** The till's removable drives, as they are plugged in and pulled out. Undefined until the till has answered. */
+/** The till's removable drives, updated as they are plugged in and removed. Undefined until the till responds. */
 export function useDrives(): DriveListing | undefined {
   const { answer, state, run } = useRead(() => terminal.backups.drives())
   useEffect(() => {

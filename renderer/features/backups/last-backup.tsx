@@ -19,7 +19,7 @@ const text = backupsText.last
 const forbidden = backupsText.problems['not-root']
 const minuteMs = 60_000
 
-/** How old the last good backup is, what is being done, and what went wrong. */
+/** Shows the age of the last good backup, the running task and any problem. */
 export function LastBackup({ now }: { now: BackupsState }) {
   const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
   const errors = now.backups.find(backup => !isOfAnotherVenue(backup, now.ownerId))?.found?.violations ?? 0

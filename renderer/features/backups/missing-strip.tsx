@@ -18,13 +18,13 @@ import { lostPlaces, tillName } from '../../ui/text/lost-sales'
 import { useNow } from '../../ui/use-now'
 import { conflictEntry } from './to-decide/entries'
 
-/** A banner while the cluster lacks sales, or may lack some: their customers may turn up with valid tickets. */
+/** A banner shown while sales are or may be missing from the cluster, because those customers may turn up with valid tickets. */
 export function MissingStrip() {
   const { sales, conflicts, tills, toReenter } = useMissing()
   const items = [...sales.map(saleItem), ...conflicts.map(conflictItem)]
   const isOnlySales = conflicts.length === 0 && sales.every(({ action }) => !action)
   const mayDecide = mayCall('admin', useUser()?.role)
-  // While the venue recovers, nobody sells, and the tills are still reporting.
+  // During recovery, selling is paused and the tills are still reporting.
   const isRecovering = useTerminal(({ status }) => status?.phase === 'recovering')
   const isAwaited = tills.length > 0 && !isRecovering
   if (items.length === 0 && !isAwaited && !toReenter) return null
@@ -73,7 +73,7 @@ function saleItem(sale: LostSale): MissingSaleItem {
   return { id: `${terminalId} ${lostId}`, name: number, at, details: details.flatMap(part => part || []) }
 }
 
-/** Without its sum: a cashier counts blind. */
+/** Omits the amount, because cashiers do a blind count. */
 const conflictItem = (conflict: Conflict): MissingSaleItem => ({
   id: conflict.changeId,
   name: conflictEntry(conflict, {}).name,

@@ -13,7 +13,7 @@ import { useWhen } from './guide/use-when'
 
 const text = backupsText.stick
 
-/** Writes the backup that somebody takes home, and shows the key that opens it. */
+/** Writes an off-site backup to a USB drive, and shows the key that unlocks it. */
 export function StickCard({ stick }: Pick<BackupsState, 'stick'>) {
   const [typed, setTyped] = useState<string>()
   const [isWritten, setIsWritten] = useState(false)

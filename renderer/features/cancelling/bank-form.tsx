@@ -23,9 +23,9 @@ const tries = createTryIds()
 interface BankFormProps {
   event: Event
   listed: readonly ConcernedParty[]
-  /** Those of them that the search has left. */
+  /** The subset that matches the search. */
   found: readonly ConcernedParty[]
-  /** Ids of orders. One that a till pays meanwhile stays here, so that the answer names it. */
+  /** The ticked order ids. An order that a till refunds concurrently stays in the list, so that the response reports it. */
   ticked: readonly string[]
   onTicked(orderIds: readonly string[]): void
   onChanged(): Promise<void>
@@ -51,7 +51,7 @@ export const tickColumn = (
   ),
 })
 
-/** Books the ticked orders as paid, once their money has left the account. */
+/** Records the ticked orders as refunded, once the money has left the bank account. */
 export function BankForm({
   event: { eventId, currency },
   listed,
@@ -66,7 +66,7 @@ export function BankForm({
   const isTicked = new Set(ticked)
   const chosen = listed.filter(party => isTicked.has(party.orderId))
   const isMissing = ticked.length === 0 || reference.trim() === ''
-  /** The ticks of orders that the search hides stay. */
+  /** Orders hidden by the search keep their ticks. */
   function tickFound(is: boolean) {
     const shown = found.map(party => party.orderId)
     onTicked([...ticked.filter(id => !shown.includes(id)), ...(is ? shown : [])])

@@ -98,7 +98,7 @@ export function columnsOf(list: CancellationListName, currency: string, timeZone
         (list === 'bank' ? dueByBank(party) : moneyShown(party))
           .map(({ amountMinor, method, shop, state }) => {
             const way = party.state.startsWith('other-date') ? '' : (shop ?? ordersText.methods[method])
-            // The telephone list has no column for the state.
+            // The phone list has no status column.
             return `${list === 'phone' && state === 'paid' ? figures.paid : way}  ${formatMoney(amountMinor, currency)}`
           })
           .join('\n'),

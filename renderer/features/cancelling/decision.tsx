@@ -24,7 +24,7 @@ import { Question } from './question'
 
 const { cancel, postpone } = laterText.cancellingText
 const monthMs = 30.44 * 86_400_000
-/** A day that is past and has no year is read as next year's. */
+/** Warn about dates this far ahead, because a past date entered without a year is interpreted as next year. */
 const farMonths = 9
 
 interface DecisionProps {
@@ -33,7 +33,7 @@ interface DecisionProps {
 }
 type ActProps = DecisionProps & { onLeave(): void }
 
-/** A manager's two acts. */
+/** A manager's two options: cancel or postpone. */
 export function Decision(props: DecisionProps) {
   const [act, setAct] = useState<'cancel' | 'postpone'>()
   const onLeave = () => setAct(undefined)
@@ -51,7 +51,7 @@ export function Decision(props: DecisionProps) {
   )
 }
 
-/** The reason that the guests' email gives. A venue that sends none is not asked. */
+/** The reason given in the email to customers. The field is hidden if the venue does not send email. */
 function useReason({ sendsMail }: Concerned) {
   const [typed, setTyped] = useState('')
   const field = sendsMail && (
@@ -126,7 +126,7 @@ function Postpone({ concerned, onDone, onLeave }: ActProps) {
       months >= farMonths ? postpone.far(months) : undefined,
     ]
     const check = terminal.cancelling.checkDate({ eventId, start })
-    // A yes that was typed ahead counts, unless there is a warning to read.
+    // Accept a typed-ahead confirmation, unless there is a warning to read first.
     keysWaitFor(
       check.then(
         found => !found.overlaps && !found.otherPlan && !ofDate.some(Boolean),

@@ -76,7 +76,10 @@ function moneyDue({ answers }: Recording) {
   }))
 }
 
-/** The performance was broken off after the guests came in, and the cancellation has not reached their order. */
+/**
+ * The performance was abandoned after the customers were admitted, and the cancellation has not yet been applied to their
+ * order.
+ */
 function notReached({ answers }: Recording) {
   const view = answers['orders.view'].value
   view.used = view.order.lines.map(({ placeLabel }) => ({ placeLabel, at }))

@@ -40,7 +40,7 @@ interface CustomerListsProps {
   onChanged(): Promise<void>
 }
 
-/** Everybody, those to call, and those whom the bank pays: on the screen, on paper and as a file. */
+/** The lists of all customers, those to phone and those to refund by bank transfer, for viewing, printing or export. */
 export function GuestLists({ concerned, isManager, onChanged }: CustomerListsProps) {
   const { event, parties } = concerned
   const [, navigate] = useLocation()
@@ -54,7 +54,7 @@ export function GuestLists({ concerned, isManager, onChanged }: CustomerListsPro
   const isCalling = list === 'phone' && Boolean(event.cancellation || event.postponement)
   const isFresh = useIsFreshNews(event)
   const calls = useCalls(concerned, onChanged)
-  // Rows and columns keep their identity while somebody types, or the table would be too slow for a scanner.
+  // Memoise the rows and columns during typing, or the table would be too slow to keep up with a scanner.
   const listed = useMemo(() => rowsOn(list, concerned), [list, concerned])
   const columns = useMemo(
     () => [
@@ -74,7 +74,7 @@ export function GuestLists({ concerned, isManager, onChanged }: CustomerListsPro
     : []
   const table = useRef<HTMLDivElement>(null)
   const search = useRef<HTMLInputElement>(null)
-  /** Moves the focus between the search field and the links of the orders. */
+  /** Moves the focus between the search field and the order links. */
   function step(by: 1 | -1) {
     const stops = [search.current, ...(table.current?.querySelectorAll('a') ?? [])]
     const at = stops.findIndex(stop => stop?.matches(':focus'))

@@ -14,7 +14,7 @@ const party = (...money: MoneyPart[]): ConcernedParty => ({
   money,
 })
 
-it('shows no settled money beside money that is due', () => {
+it('hides settled amounts while a refund is still due', () => {
   expect(moneyShown(party(settled, due))).toEqual([due])
   expect(moneyShown(party(settled))).toEqual([settled])
 })

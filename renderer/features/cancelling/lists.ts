@@ -18,13 +18,13 @@ const goesByBank = ({ method }: MoneyPart) => method === 'card' || method === 't
 export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
   money.filter(refund => refund.state === 'due' && goesByBank(refund) && !refund.shop)
 
-/** The money that a row shows: what has not gone back yet, or what has if that is all. */
+/** The amounts that a row shows: the outstanding refunds, or the completed ones if none are outstanding. */
 export function moneyShown({ money, keptTickets }: ConcernedParty): MoneyPart[] {
   const open = money.filter(({ state }) => state !== 'paid')
   return open.length > 0 || keptTickets > 0 ? open : money
 }
 
-/** Whoever has been at the window since, or booked for the new date, knows already. */
+/** A customer who has since visited the counter or booked the new date has already been informed. */
 export const mustBeTold = ({ state, knowsDate }: ConcernedParty): boolean =>
   !knowsDate && !state.startsWith('other-date')
 
@@ -36,14 +36,14 @@ const isOn: Record<CancellationListName, (party: ConcernedParty, sendsMail: bool
   bank: party => dueByBank(party).length > 0,
 }
 
-/** Nobody keeps a ticket of a cancelled performance, even before the cancellation has reached their order. */
+/** Treats all tickets for a cancelled performance as void, even before the cancellation has been applied to the order. */
 const asCancelled = (party: ConcernedParty): ConcernedParty => ({
   ...party,
   keptTickets: 0,
   state: party.keptTickets > 0 && party.state !== 'paying' ? 'being-cancelled' : party.state,
 })
 
-/** A list's rows. The telephone list ends with the waiting list, whose people get no email and have no order's number. */
+/** A list's rows. The phone list ends with waiting-list customers, who get no email and have no order number. */
 export function rowsOn(list: CancellationListName, { event, parties, waiting, sendsMail = false }: Concerned): AffectedPartyRow[] {
   const listed = (event.cancellation ? parties.map(asCancelled) : parties).filter(party =>
     isOn[list](party, sendsMail),
@@ -64,13 +64,13 @@ export function rowsOn(list: CancellationListName, { event, parties, waiting, se
   return byPerson([...byPhone, ...waiters])
 }
 
-/** How many people on the telephone list have a number, and no tick. */
+/** The number of people on the phone list who have a phone number and are not yet ticked off. */
 export function stillToRing(concerned: Concerned): number {
   const rung = new Set(concerned.rung)
   return rowsOn('phone', concerned).filter(row => row.phone && !hasTick(row, rung)).length
 }
 
-/** Whether a typed name, telephone, order number, old barcode, seat or end of a card's number is a party's. */
+/** Returns a predicate that matches a party by name, phone number, order number, old barcode, seat or last card digits. */
 export function fitting(sought: string): (party: ConcernedParty) => boolean {
   const [answers, isSeat] = [seeker(sought), seeksSeat(sought)]
   return ({ name = '', phone, number, oldCodes = [], seats = [], money }) =>
@@ -83,7 +83,7 @@ export function fitting(sought: string): (party: ConcernedParty) => boolean {
     money.some(({ cardLastFour }) => cardLastFour?.split(' / ').includes(sought))
 }
 
-/** What the venue owes now, without the money of tickets that are still valid. */
+/** The amount that the venue currently owes, excluding tickets that are still valid. */
 export function owedOf(concerned: Concerned) {
   const isOwed = ({ state }: MoneyPart) => (concerned.event.cancellation ? state !== 'paid' : state === 'due')
   const parties = concerned.parties
@@ -92,7 +92,7 @@ export function owedOf(concerned: Concerned) {
   return { orders: parties.length, ...sumsOf({ ...concerned, parties }) }
 }
 
-/** The money that has not gone back, by its way, and the money that has. Cash is rounded as the window will pay it. */
+/** The outstanding refunds by payment method, and the amount already refunded. Cash is rounded as it will be at the counter. */
 export function sumsOf({ event, parties }: Concerned) {
   const money = parties.flatMap(party => party.money)
   const open = money.filter(refund => refund.state !== 'paid')
@@ -108,7 +108,7 @@ export function sumsOf({ event, parties }: Concerned) {
   }
 }
 
-/** A list as a file. The bank's has a line for each sum, with what identifies its payment. */
+/** Exports a list as CSV. The bank list has one line per amount, with the details that identify its payment. */
 export function listAsCsv(
   list: CancellationListName,
   concerned: Concerned,

@@ -28,7 +28,7 @@ export function CancellingTopic({ event }: { event: EventSummary }) {
   return <Cancelling {...useConcerned(event.eventId, againMs)} />
 }
 
-/** The same under Manage, which also has the performances that are over. */
+/** The same page under Manage, which also covers past performances. */
 export function CancellingPage() {
   const { eventId } = useParams<{ eventId: string }>()
   const timeZone = useTimeZone()

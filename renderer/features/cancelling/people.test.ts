@@ -14,7 +14,7 @@ const party = (number: string, name: string, more: Partial<ConcernedParty>): Con
   ...more,
 })
 
-it('gives each person one row, however the telephone was typed, and keeps namesakes and a hotel’s guests apart', () => {
+it('gives each person one row regardless of phone number format, and keeps namesakes and hotel guests separate', () => {
   const phone = '087 555 0112'
   const rows = byPerson([
     party('1', 'Ada Young', { phone }),

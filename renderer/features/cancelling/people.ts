@@ -3,7 +3,7 @@ import { nationalNumber } from '#shared/base/national-number'
 import type { ConcernedParty } from '#shared/cancelling/contract'
 import { sum } from '#shared/orders/worth'
 
-/** A row of a list. With `parts`, it adds up several orders of one person. */
+/** A row in a list. If `parts` is set, it combines several orders from one person. */
 export type AffectedPartyRow = ConcernedParty & { parts?: ConcernedParty[] }
 
 export const partsOf = (row: AffectedPartyRow): ConcernedParty[] => row.parts ?? [row]
@@ -11,11 +11,11 @@ export const partsOf = (row: AffectedPartyRow): ConcernedParty[] => row.parts ??
 export const hasTick = (row: AffectedPartyRow, rung: ReadonlySet<string>): boolean =>
   partsOf(row).every(({ orderId }) => rung.has(orderId))
 
-/** Guests of one hotel share a telephone, so the name counts too. */
+/** Guests at the same hotel share a phone number, so the name is part of the key. */
 const personOf = ({ name = '', phone, email, orderId }: ConcernedParty) =>
   `${joined(name)} ${(phone && nationalNumber(phone)) || email || orderId}`
 
-/** One row for each person, so that nobody is called twice. A wish on the waiting list adds no tickets to an order. */
+/** Merges rows by person, so that no one is called twice. A waiting-list entry does not add to an order's ticket count. */
 export function byPerson(parties: readonly ConcernedParty[]): AffectedPartyRow[] {
   const rows = new Map<string, AffectedPartyRow>()
   for (const party of parties) {

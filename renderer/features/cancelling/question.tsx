@@ -12,7 +12,10 @@ interface ConfirmationProps {
   children?: ReactNode
 }
 
-/** The last question before an act that cannot be undone. Unlike a `Doubt`, it stays while the list is read, and its sum stays live. */
+/**
+ * The final confirmation for an irreversible action. Unlike a `ConfirmPrompt`, it stays open while the user reads the
+ * list, and its total keeps updating.
+ */
 export function Question({ ask, warnings = [], answers, busy, onYes, onNo, children }: ConfirmationProps) {
   return (
     <Callout tone="warn" title={ask}>

@@ -7,7 +7,7 @@ import { hasTick, partsOf, type AffectedPartyRow } from './people'
 
 const text = laterText.cancellingText.calls
 
-/** The telephone list's ticks, which all tills share. A tick shows at once, and goes again if it cannot be stored. */
+/** The phone list's ticks, shared by all tills. A tick is shown optimistically and rolled back if it cannot be saved. */
 export function useCalls({ event: { eventId }, rung }: Concerned, onChanged: () => Promise<void>) {
   const [pending, setPending] = useState<ReadonlyMap<string, boolean>>(new Map())
   const [failure, setFailure] = useState<unknown>()

@@ -5,7 +5,7 @@ import { useRead } from '../../ui/use-latest'
 
 const whileCancellingMs = 1_000
 
-/** A performance's guests and their money. Other tills pay back meanwhile, so it is read again `everyMs`. */
+/** A performance's customers and their refunds. Other tills may issue refunds concurrently, so this polls every `everyMs`. */
 export function useConcerned(eventId: string, everyMs: number) {
   const read = useRead(() => terminal.cancelling.concerned({ eventId }), eventId)
   const { state, answer, run } = read
@@ -20,7 +20,7 @@ export function useConcerned(eventId: string, everyMs: number) {
 /** The emails about a cancellation or a new date are queued within this time. */
 const queuedWithinMs = 30_000
 
-/** Whether the performance was called off a moment ago, while this page was open. */
+/** Whether the performance has just been cancelled or postponed while this page was open. */
 export function useIsFreshNews({ start, cancellation }: Event): boolean {
   const news = cancellation ? 'cancelled' : start
   const [settled, setSettled] = useState(news)

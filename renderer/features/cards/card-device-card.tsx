@@ -40,7 +40,7 @@ function problemsOf(draft: CardDeviceDraft): FormProblems {
   return { ...addressProblems(draft), ...(!success && { password: text.badPassword }) }
 }
 
-/** Chooses this till's card device, and sets up a terminal that the till drives. */
+/** Selects this till's card device, and configures an integrated card terminal. */
 export function CardDeviceCard() {
   const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
   const [saved, setSaved] = useState<CardTerminalSettings>()

@@ -19,7 +19,10 @@ const text = cardTerminalText.byHandTask
 const bounceMs = 1_500
 let confirmedAt = Number.NEGATIVE_INFINITY
 
-/** On every screen: a refund that the cashier must key into the card terminal, until she confirms it or leaves it due. */
+/**
+ * Shown on every screen while the cashier has a refund to key into the card terminal, until they confirm it or leave it
+ * as due.
+ */
 export function CardRefundStrip() {
   const refund = useCardRefunds(({ refunds }) => refunds.at(-1))
   return refund && <OneRefund key={refund.only} refund={refund} />
@@ -31,7 +34,7 @@ function OneRefund({ refund }: { refund: CardRefund }) {
   const why = isFromBefore ? text.fromBefore : text.why
   const more = useCardRefunds(({ refunds }) => refunds.length - 1)
   useEffect(() => {
-    // It may be confirmed or corrected on the order's page, at any till.
+    // The refund may be confirmed or corrected on the order page at any till.
     const look = ({ order }: OrderView) => {
       const due = refundByHandOf(order, only)
       if (!due) forgetCardRefund(only)
@@ -48,7 +51,7 @@ function OneRefund({ refund }: { refund: CardRefund }) {
     if (performance.now() - confirmedAt < bounceMs) return
     await terminal.orders.paidBack({ orderId, operationId, only })
     confirmedAt = performance.now()
-    // The counter's message has asked for this refund.
+    // Clear the counter's notice if it asked for this refund.
     const { what } = tillText.tender.refundDue(number, amountMinor, currency)
     if (useNotice.getState().notice?.what === what) notify(undefined)
     forgetCardRefund(only)

@@ -10,7 +10,7 @@ import { failureSentence } from '../../ui/text/failures'
 import { cardTerminalText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
-/** On every screen of a till that drives a card terminal: the money that a card is still to get, and lost receipts. */
+/** Shows pending card refunds and lost receipts on every screen of a till with an integrated card terminal. */
 export function CardTerminalStrip() {
   useEffect(followCardDesk, [])
   const { running, owed, given, unprinted } = useCardDesk()
@@ -65,7 +65,7 @@ export function CardTerminalStrip() {
 const moneyOf = ({ amountMinor, currency }: OwedToCard) => formatMoney(amountMinor, currency)
 const whichCard = ({ cardLastFour }: OwedToCard) => cardLastFour && `${text.card(cardLastFour)} `
 
-/** A question that a key has opened has no focus to lose, so it closes by itself. */
+/** A prompt opened by a shortcut has no focus to lose, so it closes after this timeout. */
 const askedMs = 10_000
 
 function Owed({ owed, more }: { owed: OwedToCard; more: number }) {

@@ -8,7 +8,7 @@ const idle = { owed: [], unprinted: 0 }
 const notDone = (why: string) => ({ is: 'not-done', why, code: '6C' })
 const owed = { taskId: 'back', number: 'T01-000412', amountMinor: 114_00, currency: 'EUR' }
 
-/** The till drives a terminal, and the recorded order waits for a card as soon as the basket is paid. */
+/** The till has an integrated card terminal, and the recorded order waits for a card as soon as the basket is checked out. */
 function driven({ answers, basket }: Recording) {
   const { order } = answers['orders.view'].value
   const card = { paymentId: 'card', method: 'card', status: 'pending', amountMinor: order.totalMinor }

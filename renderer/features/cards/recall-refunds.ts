@@ -3,7 +3,7 @@ import { pause, terminal } from '../../transport'
 
 const againAfterMs = 5_000
 
-/** Brings back the reminders that were open when the till stopped. @returns a function that stops asking */
+/** Restores the reminders that were pending when the till stopped. @returns a function that cancels the request */
 export function recallRefunds(): () => void {
   const stop = new AbortController()
   async function ask(): Promise<void> {

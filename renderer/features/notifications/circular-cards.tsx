@@ -11,16 +11,16 @@ const text = laterText.circularText
 
 /** The letter as a guest will read it. */
 export function Preview({
-  blank: manualTicket,
+  blank,
   draft,
 }: Pick<Readership, 'blank'> & { draft: Pick<Circular, 'subject' | 'text'> }) {
   return (
     <Card title={text.preview}>
       <article className="wrap-anywhere grid select-text grid-cols-1 gap-3 p-4">
         <p dir="auto" className="border-line border-b pb-3 font-semibold">
-          {(draft.subject.trim() || '…') + manualTicket.subject}
+          {(draft.subject.trim() || '…') + blank.subject}
         </p>
-        {[...manualTicket.body.entries()].map(([n, block]) => (
+        {[...blank.body.entries()].map(([n, block]) => (
           <Block key={n} block={block || draft.text.trim() || '…'} />
         ))}
       </article>

@@ -1,4 +1,4 @@
-/** The lines to sign on, on paper only. They stay on one sheet with the last thing above them. */
+/** Signature lines, shown only in print. They are kept on the same page as the preceding element. */
 export function Signatures({ of }: { of: readonly string[] }) {
   return (
     <div className="hidden break-before-avoid break-inside-avoid grid-cols-2 gap-12 pt-14 print:grid">

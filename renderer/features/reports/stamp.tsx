@@ -10,7 +10,7 @@ import { useLive } from './use-reports'
 
 const text = reportsText.stamp
 
-/** Shows when the page's figures were read, and whether they update automatically. Paper also gets the venue and the date. */
+/** Shows when the page's figures were loaded and whether they update automatically. Printouts also show the venue and date. */
 export function Stamp(props: { page: ReportPage | undefined; isWaiting: boolean; onAgain(): void }) {
   const { isWaiting, onAgain } = props
   const page = isWaiting ? undefined : props.page

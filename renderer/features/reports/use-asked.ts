@@ -4,8 +4,8 @@ import { type ReportSelection, addressOf, readAsked } from './rules/asked'
 import type { ReportPeriod } from './rules/days'
 
 /**
- * The parameters in the address, and a setter that navigates to a new address.
- * @param opening the period, where the address names none
+ * The URL parameters, and a setter that navigates to a new URL.
+ * @param opening the default period, used if the URL has none
  */
 export function useAsked(opening?: ReportPeriod): [asked: ReportSelection, ask: (asked: ReportSelection) => void] {
   const search = useSearch()

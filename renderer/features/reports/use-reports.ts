@@ -9,7 +9,7 @@ import { useLatest } from '../../ui/use-latest'
 /** Whether the pages refresh automatically. */
 export const useLive = create<{ isLive: boolean }>(() => ({ isLive: true }))
 
-/** The time between refreshes: nobody reads figures faster. */
+/** The refresh interval. Faster updates would be too quick to read. */
 const betweenReadsMs = 3_000
 
 const read = async (questions: string) => ({
@@ -18,10 +18,10 @@ const read = async (questions: string) => ({
 })
 
 /**
- * Reads reports at one revision, and reads them again after a sale while the page is visible.
- * @returns one page for each question. The previous pages stay until the new ones arrive, and `isOld` says that they
- * answer other questions, which `answered` has.
- * `isWaiting` says that the first answer to these questions is on its way.
+ * Reads reports at a single revision, and reloads them after a sale while the page is visible.
+ * @returns one page per query. The previous pages are kept until the new ones arrive; `isOld` is then true if they belong
+ * to other queries, which are given in `answered`. `isWaiting` is true while the first response to the current queries is
+ * pending.
  */
 export function useReports(questions: readonly ReportQuestion[]) {
   const { state, answer, run } = useLatest(read)
@@ -33,7 +33,7 @@ export function useReports(questions: readonly ReportQuestion[]) {
   const isWaiting = !isAnswered && state.status !== 'failed'
   const answered: readonly ReportQuestion[] = answer && !isAnswered ? JSON.parse(answer.questions) : questions
   return {
-    // Under a failure, the answers to other questions would pass for these.
+    // After a failure, hide stale pages, which could be mistaken for the current results.
     pages: isAnswered || isWaiting ? answer?.pages : undefined,
     answered,
     state,
@@ -66,7 +66,7 @@ function useReadingOnChange(shown: number | undefined, isFree: boolean, again: (
   }, [isLive, isBehind, isFree, again])
 }
 
-/** The rows of one report of a page. */
+/** The rows of one of a page's reports. */
 export function rowsOf(page: ReportPage | undefined, name: ReportName) {
   return page?.reports.find(report => report.name === name)?.rows ?? []
 }

@@ -12,14 +12,14 @@ import { PriceTypesPage, WeekdaysPage, ZonesPage } from './prices/prices-page'
 import { ProductionPage } from './production/production-page'
 import { StatementPage } from './statement/statement-page'
 
-/** A tab of a page, at `/reports/PATH`: a report of pages.ts, or a component of its own. */
+/** A tab at `/reports/PATH`: either a report from pages.ts or a custom component. */
 export type ReportViewSpec = {
   name: string
-  /** Further words by which the palette finds it. */
+  /** Extra search keywords for the command palette. */
   words?: string
-  /** It takes no filter over from another view, because that would narrow a mailing or join a payout unnoticed. */
+  /** Does not inherit filters from other views, since they could silently narrow a mailing or affect a payout. */
   opensUnfiltered?: true
-  /** It shows no filter but days and currency, so it passes no other on. */
+  /** Shows only the date and currency filters, so it passes no other filters on to the next view. */
   isOfWholeVenue?: true
 } & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
 
@@ -102,7 +102,7 @@ const views: Record<keyof typeof reportsText.topics, readonly [ReportViewSpec, .
   ],
 }
 
-/** The pages of the reports, in the order of the navigation. Each answers a question, and opens on its first view. */
+/** The report pages, in navigation order. Each covers one topic and opens on its first view. */
 export const topics = (Object.keys(views) as (keyof typeof views)[]).map(key => ({
   ...reportsText.topics[key],
   views: views[key],

@@ -60,7 +60,7 @@ import { typedNext, typedTender } from './tender/cash'
 
 export const canChange = () => sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
 
-/** A price key, such as F1: one ticket more or less, or the price of the next seat in a venue with numbered seats. */
+/** Handles a price key such as F1: adds or removes a ticket or, for a seated event, sets the price of the next seat. */
 export function pressPrice(index: number, away: boolean): void {
   const choice = currentChoice()
   const key = choice?.keys[index]
@@ -78,11 +78,11 @@ export function pressPrice(index: number, away: boolean): void {
   else addAsTyped({ ticketType: type.type, priceType: key.priceType, priceName: key.name, accessible: 0 })
 }
 
-/** Adds as many tickets as the typed digits say. Asks first if the digits could be a cash amount. */
+/** Adds the typed number of tickets. Asks for confirmation if the digits could be a cash amount. */
 function addAsTyped(request: Omit<Adding, 'count'> & { priceName: string }) {
   const { typed } = useDesk.getState()
   const { notice } = useNotice.getState()
-  // The cashier must first answer the open question about a count, or those tickets would be lost.
+  // The cashier must first answer the pending quantity prompt, or those tickets would be lost.
   if (notice?.isCount) return
   const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
@@ -108,7 +108,7 @@ export function add({ ticketType, priceType, count: presses, accessible }: Addin
   else addSeats(choice, priceType, count, accessible)
 }
 
-/** Changes the price type of a seat in the basket, with those of its party. */
+/** Changes the price type of a seat in the basket, and of the other seats in its party. */
 export function retypeLine(place: PlaceId, priceType: string): void {
   const held = currentBasket()?.lines ?? []
   const line = held.find(candidate => isSamePlace(candidate, place))
@@ -119,7 +119,7 @@ export function retypeLine(place: PlaceId, priceType: string): void {
   void places.retype(retypedWith(held, line, price), line.ticketType, priceType)
 }
 
-/** Chooses the seat `by` further down the basket for the next price key; past either end none is chosen. */
+/** Moves the basket selection, which the next price key applies to, down by `by` seats. Moving past either end clears it. */
 export function moveLine(by: 1 | -1): void {
   const seats = choosableLines(currentBasket()?.lines ?? [])
   const { line } = useDesk.getState()
@@ -128,14 +128,14 @@ export function moveLine(by: 1 | -1): void {
   useDesk.setState({ line: next && placeOf(next) })
 }
 
-/** Releases the seat that is chosen in the basket. */
+/** Releases the seat selected in the basket. */
 export function dropLine(): void {
   const { line } = useDesk.getState()
   useDesk.setState({ line: undefined })
   if (line && canChange()) void places.drop([line])
 }
 
-/** Holds the typed number of best seats in the chosen zone. Without digits, finds other seats for the party. */
+/** Holds the typed number of best available seats in the chosen zone. With no digits typed, finds other seats for the party. */
 export function bestSeats(accessible: 0 | 1): void {
   const choice = currentChoice()
   const { chosen } = choice ?? {}
@@ -160,7 +160,7 @@ function bestInstead(choice: EventSelection, otherwise: string) {
   for (const priceType of [wanted, ...others]) addSeats(choice, priceType, 1)
 }
 
-/** Adds tickets of general admission. */
+/** Adds general admission tickets. */
 function addTickets({ type, whyNot }: TicketOffer, priceType: string, count: number): void {
   const choice = currentChoice()
   const price = type.prices.find(price => price.priceType === priceType)
@@ -175,12 +175,12 @@ function addTickets({ type, whyNot }: TicketOffer, priceType: string, count: num
   else void places.add(pickedOf(choice.inventory.event, { name: area.name, door }, type, price, count))
 }
 
-/** Takes one ticket of general admission away. */
+/** Removes one general admission ticket. */
 export function takeAway(type: TicketType, priceType: string): void {
   void places.takeAway({ eventId: type.eventId, ticketType: type.type, priceType })
 }
 
-/** A click on a seat: holds it at its first price, or drops it. */
+/** Handles a click on a seat: holds it at its first price, or releases it. */
 export function toggleSeat(place: PlaceId, zone: string): void {
   const choice = currentChoice()
   const offer = choice && offerForZone(choice.offers, zone)
@@ -221,7 +221,7 @@ function refuseToSell({ inventory }: EventSelection, type: TicketType, reason: N
   notify(notHeld(noticeOf({ failure, lines: [] })))
 }
 
-/** Chooses the ticket type `by` steps further down the list; in general admission the arrow keys do it. */
+/** Selects the ticket type `by` steps down the list. For general admission, this is bound to the arrow keys. */
 export function moveOffer(by: 1 | -1): void {
   const choice = currentChoice()
   const at = choice?.offers.findIndex(({ type }) => type === choice.chosen?.type) ?? -1
@@ -238,7 +238,7 @@ export function erase(): void {
   useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
 }
 
-/** Enter: confirms returned money, takes the notice's offer, or sells the basket, if any, for the typed cash. */
+/** Handles Enter: confirms that money was returned, accepts the notice's offer, or sells the basket for the typed cash. */
 export function confirm(): void {
   answersQuestion()
   const { typed } = useDesk.getState()
@@ -270,7 +270,7 @@ export function confirm(): void {
   }
 }
 
-/** Sells what is in the basket for cash. */
+/** Sells the basket for cash. */
 export function payCash(tenderedMinor: number): void {
   if (!canChange() || !checkTerms() || goesOnWithParts()) return
   const { totalMinor, currency = '' } = currentBill()
@@ -279,7 +279,8 @@ export function payCash(tenderedMinor: number): void {
     changeWarning(changeMinor, currency),
     () => {
       if (exchangeNow()) return exchangeForCash(tenderedMinor)
-      // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.
+      // The total may have risen since the key press. If so, keep the typed amount so that the screen shows the
+      // shortfall.
       useDesk.setState({ typed: changeMinor >= 0 ? '' : amountText(tenderedMinor, currency) })
       if (changeMinor >= 0) void payments.pay(tenderedMinor)
     },
@@ -287,19 +288,19 @@ export function payCash(tenderedMinor: number): void {
   )
 }
 
-/** Retries a sale that was not made, with the same basket and the cash that the customer already handed over. */
+/** Retries a failed sale, with the same basket and the cash that the customer already handed over. */
 export function sellAgain(tenderedMinor: number): void {
   payments.moneyReturned()
   payCash(tenderedMinor)
 }
 
-/** Does what a notice offers. */
+/** Performs the action that a notice offers. */
 export function remedy(offered: Remedy): void {
   if (!canChange()) return
   notify(undefined)
   switch (offered.does) {
     case 'add':
-      // Digits typed since the question appeared take precedence.
+      // Digits typed since the prompt appeared take precedence.
       useDesk.setState(now => ({ typed: now.typed || (offered.typed ?? '') }))
       add(offered)
       break
@@ -334,14 +335,14 @@ export function remedy(offered: Remedy): void {
 function sellAt({ totalMinor, tenderedMinor, currency }: Remedy & { does: 'sell-at' }) {
   const { typed } = useDesk.getState()
   const tender = typedTender(typed, totalMinor, currency)
-  // Use the amount typed since the notice appeared, else the cash handed over before.
+  // Use the amount typed since the notice appeared, or fall back to the cash handed over earlier.
   const given =
     typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, currency)
   clearDigits()
   void payments.pay(given, totalMinor)
 }
 
-/** Takes the offer `at` of those that a notice makes beside its remedy. */
+/** Performs the notice's secondary offer at index `at`. */
 export function takeOther(at: number): void {
   const other = useNotice.getState().notice?.others?.[at]
   if (other) remedy(other)
@@ -367,7 +368,10 @@ function takeElsewhere(request: Elsewhere) {
 /** The cash field, which shares its text with the digits typed anywhere at the counter. */
 const cashField = '[inputmode="decimal"]'
 
-/** Escape clears one thing, in this order: a field's focus, typed digits, the notice, the exchange or the basket. After a pick-up's card payment, it returns to the list. */
+/**
+ * Escape clears one thing at a time, in this order: a field's focus, typed digits, the notice, the exchange or the
+ * basket. After a card payment for a collection, it returns to the list.
+ */
 export function back(): void {
   const { typed, line } = useDesk.getState()
   const { notice } = useNotice.getState()

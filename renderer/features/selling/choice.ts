@@ -13,8 +13,8 @@ import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 
 /**
- * The offers of the event on the screen, and the one that the price keys sell. Actions get the whole venue. Components
- * that draw tickets and keys get it without its places, which change many times a second.
+ * The displayed event's offers, and the one that the price keys sell. Actions get the full inventory. Components that
+ * render tickets and keys get it without its places, which change many times a second.
  */
 export interface EventSelection<H extends InventoryFacts = PlannedInventory> {
   inventory: H
@@ -33,7 +33,7 @@ function choiceOf(inventory: PlannedInventory, ticketType: string | undefined, n
   return { inventory, offers, chosen, keys: priceKeys(offers, inventory.priceTypes) }
 }
 
-/** The choice now; undefined while no venue is on the screen. */
+/** The current choice, or undefined if no event is displayed. */
 export function currentChoice(): EventSelection | undefined {
   const state = useInventory.getState()
   return state.status === 'shown'
@@ -41,7 +41,7 @@ export function currentChoice(): EventSelection | undefined {
     : undefined
 }
 
-/** Resets the choice to the venue's usual offer, so that the next customer does not get the previous one's zone. */
+/** Resets the choice to the event's default offer, so that the previous customer's zone does not carry over. */
 export function chooseUsual(): void {
   const choice = currentChoice()
   // Pin the choice, so that it stays even if a ticket type closes.

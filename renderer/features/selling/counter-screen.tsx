@@ -34,7 +34,7 @@ export function CounterScreen() {
   }, [])
   const open = (chosen: string) => navigate(counterPath(chosen), { replace: true })
   useEventInFront(eventId, open)
-  // Both change the address when an exchange ends, and this one must have the last word.
+  // Both hooks navigate when an exchange ends, and this one must run last.
   useBackToReservation()
   useEffect(() => {
     if (eventId === undefined) return

@@ -8,14 +8,14 @@ import { isTillInUse } from '../../sale/till-store'
 import { allOf } from '../../stores/follow-feed'
 import { counterText } from '../../ui/text'
 
-/** Seats that the price keys chose. The next key moves the group to the best seats for its new size. */
+/** The seats chosen by the price keys. Each further key press moves the group to the best available seats for its new size. */
 export interface SeatGroup {
   eventId: string
   ticketType: string
   places: readonly PlaceId[]
   /** How many of the places were requested as wheelchair places. */
   accessible: number
-  /** Other seats that the same party was shown before, and gave back. */
+  /** Seats that this party was offered earlier and turned down. */
   passed: readonly (readonly PlaceId[])[]
   /** The seats' arrangement when they were held, and why they were chosen. */
   seating: SeatingExplanation
@@ -31,21 +31,21 @@ export interface Gathering {
   lacking?: number | undefined
 }
 
-/** The cashier's choices and typed input. The terminal knows none of it. */
+/** The cashier's selections and typed input. None of it is sent to the terminal. */
 export interface DeskState {
-  /** The ticket type the price keys belong to, by its id; undefined: the first one on sale. */
+  /** The id of the ticket type that the price keys sell. Undefined means the first one on sale. */
   ticketType: string | undefined
   /** The digits typed so far: a ticket count or the cash received. */
   typed: string
   group: SeatGroup | undefined
   gathering: Gathering | undefined
-  /** Gatherings that are queued or sent, until the basket shows the answer. */
+  /** Batches of key presses that are queued or in flight. Each is kept until the basket reflects its response. */
   asking: readonly Gathering[]
   /** The seat in the basket whose price type the next price key changes. */
   line: PlaceId | undefined
-  /** The list of the price types that have no key of their own is open. */
+  /** Whether the list of price types without a dedicated key is open. */
   isMorePrices: boolean
-  /** The keyboard is in the seat map: Enter takes seats instead of selling. */
+  /** Whether the seat map has keyboard focus, so that Enter selects seats instead of selling. */
   isWalking: boolean
 }
 
@@ -67,7 +67,7 @@ export const clearDigits = (): void => useDesk.setState({ typed: '' })
 /** Clears the choices made for the previous event. */
 export function clearChoice(): void {
   const { typed, asking, isWalking } = useDesk.getState()
-  // A reservation gets more tickets in its own zone.
+  // Tickets added to a reservation default to its zone.
   const { order, places } = exchangeInForce(useExchange.getState()) ?? {}
   const ticketType = places?.length === 0 ? order?.lines[0]?.ticketType : undefined
   useDesk.setState({ ...clearDesk, ticketType, typed, asking, isWalking })
@@ -76,20 +76,22 @@ export function clearChoice(): void {
 
 const isDeclined = (sale: CurrentSale) => sale.step === 'device' && sale.is === 'declined'
 
-/** Keeps the desk in step with the till. @returns how to stop it */
+/** Keeps the desk in sync with the till. @returns a function that unsubscribes */
 export function followTill(onNextCustomer: () => void): () => void {
   const stops = [
     useTill.subscribe((now, before) => {
-      // Digits end with their sale.
+      // Clear the typed digits when their sale ends.
       if (isTillInUse(before) && !isTillInUse(now)) clearDigits()
-      // So does the reason why a key did nothing in it.
+      // Also clear any notice explaining why a key had no effect during that sale.
       const isWhyNot = Object.values<string>(counterText.keyNeeds).includes(
         useNotice.getState().notice?.what ?? '',
       )
       if (isWhyNot && isTillInUse(before) && !isTillInUse(now)) notify(undefined)
-      // After a declined card they were the cash instead, and end when the card is asked again or the sale is made.
+      // After a declined card, the digits are the replacement cash. Clear them when the card is retried or the sale
+      // completes.
       if (isDeclined(before.sale) && !isDeclined(now.sale)) clearDigits()
-      // At an empty basket they were a count. If no price key has used it, it must not become the guest's cash.
+      // Digits typed with an empty basket are a ticket count. If no price key used them, they must not be taken as cash
+      // received.
       const isByPriceKey = now.picks.length + useDesk.getState().asking.length > 0
       if (!isTillInUse(before) && isTillInUse(now) && !isByPriceKey) clearDigits()
       if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) onNextCustomer()
@@ -97,7 +99,7 @@ export function followTill(onNextCustomer: () => void): () => void {
     useExchange.subscribe((now, before) => {
       if (exchangeInForce(now) && !exchangeInForce(before)) clearChoice()
     }),
-    // A price key or a digit is for the next sale, so it cancels the question whether to undo the last one.
+    // A price key or digit starts the next sale, so it dismisses the prompt to undo the last one.
     useDesk.subscribe((now, before) => {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
       if (now.typed.length > before.typed.length) undoing.goOn()

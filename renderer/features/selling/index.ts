@@ -71,7 +71,7 @@ export const feature: Feature = {
     { needs: 'cashier', follow: followEvents },
     { needs: 'cashier', follow: followBaskets },
     { needs: 'cashier', follow: followAside },
-    // The counter chooses the venue that is followed. It ends with the session.
+    // The counter chooses which inventory to subscribe to. Unsubscribe when the session ends.
     { needs: 'cashier', follow: () => () => showInventory(undefined) },
     { needs: 'cashier', follow: () => forgetEventInFront },
   ],

@@ -1,7 +1,10 @@
 import { basketActs, useTill } from '../../sale/page-till'
 import { closingText } from '../../ui/text'
 
-/** Puts this window's held places aside, where any other window finds them. If that fails, they end with their hold. */
+/**
+ * Parks this window's held places, so that any other window can recall them. If that fails, they are released when the
+ * hold expires.
+ */
 export async function leaveBasket(): Promise<void> {
   if (useTill.getState().basketId === undefined) return
   await basketActs.putAside(closingText.closedWindow).catch(() => {})

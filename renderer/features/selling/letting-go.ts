@@ -17,7 +17,7 @@ export function letGo(): void {
   useDesk.setState({ group: undefined })
   isLetGo = released.then(() => {
     isLetGo = undefined
-    // A basket stays while its sale is on the way.
+    // The basket is not released while its sale is in flight.
     if (useNotice.getState().notice || currentBill().itemCount > 0) return false
     chooseUsual()
     notify(letGoNotice(lines, { picks, goods, vouchers, buyer }))
@@ -25,5 +25,5 @@ export function letGo(): void {
   })
 }
 
-/** While a basket is being released: resolves to whether that succeeded. Later keys are for the next basket. */
+/** While a basket is being released, resolves to whether the release succeeded. Later keys are for the next basket. */
 export const lettingGo = (): Promise<boolean> | undefined => isLetGo

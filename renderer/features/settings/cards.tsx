@@ -9,7 +9,7 @@ import { VenueCard } from './venue-card'
 
 export { LanguagesCard } from './languages-card'
 
-/** The venue's card, on the settings that its page has read. */
+/** The venue card, using the settings that its page has loaded. */
 export function VenueSection() {
   const read = use(ReadSettings)
   return (

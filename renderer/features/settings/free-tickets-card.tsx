@@ -10,7 +10,7 @@ import type { SellingCardProps } from './parts/use-settings'
 
 const text = settingsText.free
 
-/** Sets the price types that are free to everybody eligible, for which a cashier needs no supervisor's PIN. */
+/** Sets the price types that are free to anyone eligible, and that cashiers can issue without a supervisor's PIN. */
 export function FreeTicketsCard({ now, onSaved }: SellingCardProps) {
   const { draft, seen, isDirty, set, forget } = useDraft('free-tickets', { names: now.freeToAll })
   const save = useAction(async (before: string[], wanted: string[]) => {

@@ -15,12 +15,12 @@ const draftOf = (stored: VenueLanguages) => ({
   lines: Object.fromEntries(languages.map(language => [language, linesOf(stored.names, language)])),
 })
 
-/** The languages of the venue's books and tickets, and its own names in each. */
+/** Sets the languages of the venue's accounts and tickets, and the translations of its custom names. */
 export function LanguagesCard() {
   const stored = useTerminal(state => state.welcome?.languages ?? allEnglish)
   const { draft, seen, isDirty, set, forget } = useDraft('languages', draftOf(stored))
   const read = languages.map(language => ({ language, ...readLines(draft.lines[language] ?? '', language) }))
-  // Names in the languages of a later release stay.
+  // Keep names in languages that only a later release supports.
   const names = [...read.flatMap(language => language.names), ...seen.names.filter(name => !knownLanguage(name.language))]
   const save = useAction(async () => {
     const { lines: _, ...before } = seen

@@ -1,10 +1,13 @@
 import { type OwnName, ownName } from '#shared/base/venue-languages'
 
-/** A language's names as the manager edits them: `Stalls = Parkett`, one a line. */
+/** A language's names in editable form, one per line: `Stalls = Parkett`. */
 export const linesOf = (names: readonly OwnName[], language: string): string =>
   names.flatMap(name => (name.language === language ? `${name.name} = ${name.text}` : [])).join('\n')
 
-/** Reads such lines, or two columns pasted from a spreadsheet. `wrongLine` is the first that cannot be read, from 1. */
+/**
+ * Parses lines in that form, or two columns pasted from a spreadsheet. `wrongLine` is the 1-based number of the first
+ * invalid line.
+ */
 export function readLines(typed: string, language: string): { names: OwnName[]; wrongLine?: number } {
   const names: OwnName[] = []
   for (const [at, line] of typed.split('\n').entries()) {

@@ -8,7 +8,7 @@ import type { SellingCardProps } from './parts/use-settings'
 
 const text = settingsText.rounding
 
-/** Rounds cash in euro. A venue with another currency sees it only while it is on. */
+/** Sets cash rounding for euros. Venues with another currency see this card only while rounding is on. */
 export function RoundingCard({ now, currency, onSaved }: SellingCardProps) {
   const { draft, seen, isDirty, set, forget } = useDraft('rounding', { roundsEuro: now.roundsEuro })
   const save = useAction(async () => {

@@ -13,7 +13,7 @@ import { useAskedField } from './parts/asked-field'
 import { SavedTogether } from './parts/saved-together'
 import { ReadSettings, useSettings } from './parts/use-settings'
 
-/** The page of the settings that the address names, with the cards that capabilities have declared for it. */
+/** The settings page named in the URL, with the cards that capabilities have declared for it. */
 export function SettingsPage() {
   const [, params] = useRoute<{ page: SettingsPageName }>('/manage/settings/:page')
   return params ? <Cards page={params.page} /> : <Redirect to={settingsPath('house')} replace />
@@ -55,7 +55,7 @@ function Cards({ page }: { page: SettingsPageName }) {
   )
 }
 
-/** A card comes into view, and takes the focus, when the palette asks for it. */
+/** Scrolls a card into view and focuses it when it is opened from the command palette. */
 function Declared({ card: { also, Component } }: { card: SettingDeclaration }) {
   const box = useAskedField(also)
   return (

@@ -31,7 +31,7 @@ const timesOf = (selling: SellingSettings): TimeLimitsDraft => ({
   correctWithin: hoursText(selling.correctWithinMs),
 })
 
-/** Applies `typed` to the settings; an unreadable value leaves its setting unchanged. */
+/** Applies `typed` to the settings. An invalid value leaves its setting unchanged. */
 const withTimes = (selling: SellingSettings, typed: TimeLimitsDraft): SellingSettings => ({
   ...selling,
   holdTtlMs: typedMinutes(typed.hold, aDay) ?? selling.holdTtlMs,

@@ -24,7 +24,7 @@ const text = settingsText.house
 const { problems: say } = settingsText
 const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone
 const zones = Intl.supportedValuesOf('timeZone')
-/** Nights end before noon. */
+/** The business day must roll over before noon. */
 const hours = Array.from({ length: 12 }, (_, hour) => `${String(hour).padStart(2, '0')}:00`)
 const noVenue: VenueSettings = {
   name: '',
@@ -56,7 +56,7 @@ export function VenueCard({
     forget()
   })
   const takesPostcode = useTerminal(({ welcome }) => welcome?.isSwitchedOn !== false)
-  // A new venue's currency follows its time zone, until somebody chooses one.
+  // A new venue's currency is derived from its time zone until the user chooses one.
   const [isCurrencyChosen, setCurrencyChosen] = useState(false)
   const zone = draft.timeZone === seen.timeZone ? seen.timeZone : typedTimeZone(draft.timeZone)
   const usualCurrency = zone !== seen.timeZone && zone ? currencyOfTimeZone(zone) : undefined
@@ -133,7 +133,7 @@ export function VenueCard({
   )
 }
 
-/** A start is an instant, so another time zone gives it another time of day. */
+/** Start times are stored as instants, so changing the time zone shifts their local time. */
 function ShiftedTimes({ from, to }: Record<'from' | 'to', string>) {
   const first = inOrder(useEvents()).find(({ start }) => timeOfDay(start, from) !== timeOfDay(start, to))
   if (!first) return null

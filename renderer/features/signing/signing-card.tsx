@@ -23,7 +23,7 @@ export function SigningCard() {
     setSaved(kind)
     forget()
   })
-  // Every signing device so far is a stand-in.
+  // All signing devices so far are simulated.
   if (saved === 'none' && !offersTestDevices()) return null
   return (
     <SettingsCard

@@ -11,7 +11,7 @@ import { useAction } from '../../ui/use-action'
 const text = tillsText.level
 const raise = async () => void (await terminal.settings.raiseFormatVersion({}))
 
-/** Raises the level of an updated venue once every till is updated. A venue that waits for nothing does not see it. */
+/** Upgrades the data format version once every till is updated. Hidden if no upgrade is pending. */
 export function FormatVersionCard({ state: { level, tills } }: { state: InvitationsState }) {
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)

@@ -18,7 +18,7 @@ const invite = async (address: string, keepsData: boolean) =>
   void (await terminal.invitations.invite({ address, keepsData }))
 const withdraw = async () => void (await terminal.invitations.withdraw({}))
 
-/** Creates the invitation code for one more till, and shows it until it is used. */
+/** Creates an invitation code for another till, and shows it until it is used. */
 export function InviteCard({ state }: { state: InvitationsState }) {
   const { addresses, invitation, ended } = state
   const end = ended && text.ended[ended]

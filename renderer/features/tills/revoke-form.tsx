@@ -6,7 +6,7 @@ import { useAction } from '../../ui/use-action'
 
 const revoke = async (id: string) => void (await terminal.invitations.revoke({ id }))
 
-/** Confirms shutting a till out, below a warning about the consequences. */
+/** Confirms revoking a till's access, below a warning about the consequences. */
 export function RevokeForm({ id, till, onEnd }: { id: string; till: string; onEnd(): void }) {
   const { state, busy, run } = useAction(revoke)
   return (

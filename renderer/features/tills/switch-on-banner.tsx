@@ -9,7 +9,7 @@ import { useAction } from '../../ui/use-action'
 
 const text = tillsText.switchOn
 
-/** Asks an admin of an updated venue once whether to raise its level. */
+/** After an update, asks an admin once whether to upgrade the data format version. */
 export function SwitchOnBanner() {
   const version = useTerminal(({ welcome }) => welcome?.version)
   const storageName = `ticketcd.asked-to-switch-on.${version}`

@@ -16,7 +16,8 @@ import { RevokeForm } from './revoke-form'
 const renew = async (id: string) => void (await terminal.invitations.renew({ id }))
 
 /**
- * One till: its name, its computer and whether it runs. An invited till can be shut out, or given a new certificate.
+ * One till, with its name, computer and running status. An invited till can have its access revoked or its certificate
+ * renewed.
  * @param addresses this computer's addresses
  */
 export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses?: string[] | undefined }) {
@@ -88,7 +89,7 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
   )
 }
 
-/** The cluster says which tills run, so during a standstill its last word is out of date. */
+/** The running status comes from the cluster, so it is stale during an outage. */
 function Presence({ till: { terminalId, hostedBy, running, isOwn } }: { till: SellingTill }) {
   const topology = useComputers(state => state.topology)
   if (topology?.shutOut?.some(({ till }) => till && till === (hostedBy ?? terminalId)))

@@ -10,7 +10,7 @@ import { InviteCard } from './invite-card'
 import { TillRow } from './till-row'
 import { UpdatesCard } from './updates-card'
 
-/** Lists every till of the cluster. Admins invite and shut out tills here. */
+/** Lists every till in the cluster. Admins invite tills and revoke their access here. */
 export function TillsPage() {
   const now = useInvitations()
   const updates = useUpdates()

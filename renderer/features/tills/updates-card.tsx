@@ -12,7 +12,7 @@ import { appText } from '../../ui/text'
 import { updatesText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
-/** Where this till looks for a newer version, and what it found. */
+/** Shows where this till checks for updates, and the latest result. */
 export function UpdatesCard({ state }: { state: UpdatesState }) {
   const { version, newer, problem, lookedAt, isInstalling = false } = state
   const [typed, setTyped] = useState(state.source ?? '')

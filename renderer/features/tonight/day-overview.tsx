@@ -23,14 +23,14 @@ const text = laterText.tonightText
 const minuteMs = 60_000
 const dayInWords = (day: number) => longDay(dayText(day), 'UTC')
 
-/** The performances on the day of the chosen one, or else on the day shown last, or else today's. */
+/** One day's performances. Shows the selected performance's day, falling back to the day last shown and then to today. */
 export function DayOverview({
   chosen,
   wanted,
   topics,
 }: {
   chosen: EventSummary | undefined
-  /** The topic to open at once. */
+  /** The topic to open immediately. */
   wanted: EveningTopic | undefined
   topics: readonly EveningTopic[]
 }) {

@@ -25,7 +25,7 @@ it('counts a show after midnight and a running festival as today’s', () => {
   ])
 })
 
-it('stays with the evening after midnight, unless the venue was dark', () => {
+it('stays on the previous evening after midnight, unless it had no performance', () => {
   const [before, after] = [dayNumber('2026-11-20'), dayNumber('2026-11-21')]
   const days = [[evening, next], [late, next], [next]].map(all =>
     todayOf(all, before, after, ms => momentOf(ms).day),
@@ -33,7 +33,7 @@ it('stays with the evening after midnight, unless the venue was dark', () => {
   expect(days).toEqual([before, before, after])
 })
 
-it('keeps a postponed performance on its old day, also once it is cancelled, unless it only begins later', () => {
+it('keeps a postponed performance on its original day, even once cancelled, unless only its time changed', () => {
   const kept = [next, late, { ...next, status: 'cancelled' as const }].map(one =>
     wasPostponedFrom(
       dayNumber('2026-11-20'),
@@ -44,7 +44,7 @@ it('keeps a postponed performance on its old day, also once it is cancelled, unl
   expect(kept).toEqual([true, false, true])
 })
 
-it('turns to the evening when the matinée has stopped selling', () => {
+it('switches to the evening performance when the matinée has stopped selling', () => {
   const events = [festival, matinee, evening]
   expect(upcoming(events, Date.parse(at('20T15:10')))).toBe(matinee)
   expect(upcoming(events, Date.parse(at('20T16:00')))).toBe(evening)

@@ -4,12 +4,12 @@ import { salesEndMs } from '#shared/events/event'
 type EventSchedule = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status' | 'postponedFrom'>
 type BusinessDayResolver = (at: number) => number
 
-/** The day under which an event is opened: today while a festival lasts, and otherwise its first day. */
+/** The day an event opens under: today while a festival is running, otherwise its first day. */
 export function shownDayOf({ start, end = start }: EventSchedule, today: number, dayOf: BusinessDayResolver): number {
   return Math.max(dayOf(Date.parse(start)), Math.min(today, dayOf(Date.parse(end))))
 }
 
-/** The performances by business day, in the order of the days. Today is there even if nothing is on. */
+/** Groups performances by business day, in date order. Today is included even if it has none. */
 export function byDay<Row extends EventSchedule>(
   events: readonly Row[],
   today: number,
@@ -24,11 +24,11 @@ export function byDay<Row extends EventSchedule>(
   return new Map([...days].sort(([one], [other]) => one - other))
 }
 
-/** After midnight, the evening before goes on only if it has a performance. */
+/** After midnight, the previous evening still counts as today only if it has a performance. */
 export const todayOf = (events: readonly EventSchedule[], businessDay: number, calendarDay: number, dayOf: BusinessDayResolver) =>
   byDay(events, businessDay, dayOf).get(businessDay)?.length ? businessDay : calendarDay
 
-/** Whether the performance was to be on this day, and was moved to another. Its guests may come even if that one is cancelled. */
+/** Whether the performance was moved from this day to another. Customers may turn up even if the new date is cancelled. */
 export const wasPostponedFrom = (
   day: number,
   { postponedFrom, start, status }: EventSchedule,
@@ -39,7 +39,7 @@ export const wasPostponedFrom = (
   dayOf(Date.parse(postponedFrom)) === day &&
   dayOf(Date.parse(start)) !== day
 
-/** The performance that the staff are working for: the first that still sells, or else the day's last. */
+/** The performance that staff are working on: the first still on sale, or else the day's last. */
 export function upcoming<Row extends EventSchedule>(events: readonly Row[], nowMs: number): Row | undefined {
   const ahead = events.filter(event => event.status === 'on-sale' && salesEndMs(event) > nowMs)
   return ahead.find(({ end }) => !end) ?? ahead[0] ?? events.at(-1)

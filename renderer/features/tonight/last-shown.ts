@@ -5,7 +5,7 @@ import { recalled } from '../../sale/till-store'
 const storageName = 'ticketcd.tonight'
 const shown = z.object({ day: z.number(), on: z.number().optional(), eventId: z.string().optional() })
 
-/** The day and the performance that were shown last, also before a reload. The day counts only `on` that business day. */
+/** The day and performance last shown, persisted across reloads. `day` is valid only during the business day stored in `on`. */
 export const useLastShown = create<z.infer<typeof shown>>(
   () => recalled(sessionStorage, storageName, shown) ?? { day: 0 },
 )

@@ -23,7 +23,7 @@ export function PerformanceCard(props: {
   topics: readonly EveningTopic[]
   hasKeys: boolean
   onChoose(): void
-  /** Given on the day that it was postponed from, when guests may still turn up for it. */
+  /** Set on the performance's original day, when customers may still turn up for it. */
   onNewDay: (() => void) | undefined
 }) {
   const { event, topics, hasKeys, onChoose, onNewDay } = props

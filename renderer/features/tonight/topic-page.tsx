@@ -19,7 +19,7 @@ import { usePageKeys } from '../../ui/use-page-keys'
 
 const text = laterText.tonightText
 
-/** One topic of one performance, under the names of the others. */
+/** One topic of a performance, below links to the other topics. */
 export function TopicPage(props: {
   event: EventSummary
   topic: EveningTopic
@@ -29,7 +29,7 @@ export function TopicPage(props: {
   const { eventId, name, start, location } = event
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
-  // Before the first topic and after the last one comes the overview.
+  // Paging past the first or last topic returns to the overview.
   const turn = (step: number) => navigate(tonightPath(eventId, topics[topics.indexOf(topic) + step]?.path))
   usePageKeys({ 'Alt+PageUp': () => turn(-1), 'Alt+PageDown': () => turn(1) })
   useHelpTopic(topic.help)

@@ -11,7 +11,7 @@ import { trainingText as text } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 import { type Lesson, missOf, turnedTo, withSheet } from './lesson'
 
-/** Outside the panel, because each screen has a panel of its own. */
+/** Kept outside the component, because each screen renders its own panel. */
 const useLesson = create<{ lesson?: Lesson }>(() => ({}))
 
 const followSheet = () =>
@@ -20,10 +20,10 @@ const followSheet = () =>
     sheet => useLesson.setState(({ lesson }) => ({ lesson: withSheet(lesson, sheet) })),
   )
 
-/** A click must not take the next key away from the sale. */
+/** Keep clicks from taking the focus, so that the next key still goes to the sale. */
 const keepFocus = (event: MouseEvent) => event.preventDefault()
 
-/** The exercise to try now: what the customer says, which keys do it, and how the last try went. */
+/** The current exercise: the customer's request, the keys to use and the result of the last attempt. */
 export function ExercisePanel() {
   const lesson = useLesson(state => state.lesson)
   useEffect(followSheet, [])

@@ -1,18 +1,18 @@
 import type { Exercise } from '#shared/training/exercises'
 import type { TrainingSheet } from '#shared/training/sheet'
 
-/** Where a trainee stands on the sheet. */
+/** A trainee's progress through the exercise sheet. */
 export interface Lesson {
   sheet: TrainingSheet
   /** The row that is shown. */
   at: number
-  /** The sheet's `tries` when that row was chosen. Earlier tries were not meant for it. */
+  /** The sheet's `tries` when that row was selected. Earlier attempts do not apply to it. */
   since: number
-  /** What the latest try got right. */
+  /** The exercise completed by the latest attempt. */
   justDone?: Exercise | undefined
 }
 
-/** After a new sheet: when the shown exercise was ticked off, the next open one is shown. */
+/** Applies an updated sheet. If the current exercise has been completed, advances to the next open one. */
 export function withSheet(before: Lesson | undefined, sheet: TrainingSheet): Lesson {
   const { rows, tries } = sheet
   if (before?.sheet.tries === tries) return before
@@ -23,7 +23,7 @@ export function withSheet(before: Lesson | undefined, sheet: TrainingSheet): Les
   return { sheet, at: open.find(n => n >= from) ?? open[0] ?? from, since: tries, justDone }
 }
 
-/** Shows another row. Beyond either end, the sheet begins again at the other. */
+/** Shows another row, wrapping around at either end. */
 export function turnedTo({ sheet }: Lesson, at: number): Lesson {
   return { sheet, at: (at + sheet.rows.length) % sheet.rows.length, since: sheet.tries }
 }

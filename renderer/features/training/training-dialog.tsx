@@ -19,7 +19,7 @@ function hasCustomer(): boolean {
   return sale !== 'open' || ticketCount > 0 || hasBasket || hasGoods || isExchanging
 }
 
-/** Says what a training is, and takes this window into one. */
+/** Explains training mode and switches this window into it. */
 export function TrainingDialog() {
   const startRef = useRef<HTMLButtonElement>(null)
   const [obstacle, setObstacle] = useState(() => (hasCustomer() ? text.saleOpen : undefined))
@@ -30,7 +30,7 @@ export function TrainingDialog() {
     if (prepared.is === 'nothing-on-sale') return setObstacle(text.nothingOnSale)
     if (prepared.is === 'not-started')
       return setObstacle({ what: text.notStarted, next: worded(prepared.why) })
-    // The cashier may have closed the dialog meanwhile, to serve somebody.
+    // The cashier may have closed the dialog in the meantime to serve a customer.
     if (useOverlay.getState().open === 'training' && !hasCustomer()) reloadInto(prepared.trainingId)
   })
   return (

@@ -8,7 +8,7 @@ import { PlainPage } from '../../ui/plain-page'
 import { trainingText as text } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 
-/** Marks whatever a page in a training shows or prints, and the window's title. */
+/** In training mode, marks everything that the page shows or prints, and the window title. */
 export function TrainingFrame({ children }: { children: ReactNode }) {
   const isOver = useTraining(state => state.isOver)
   const isSignedOut = useSession(state => state.status === 'signed-out')
@@ -46,7 +46,7 @@ export function TrainingFrame({ children }: { children: ReactNode }) {
   )
 }
 
-/** The window does not go back by itself: somebody who thinks of practice must not find it selling for real. */
+/** The window does not leave training automatically, so that a user who thinks they are practising never makes a real sale. */
 function Over() {
   return (
     <PlainPage title={text.over.title}>

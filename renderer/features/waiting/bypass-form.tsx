@@ -20,7 +20,7 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 
 const text = laterText.waitingText.bypass
 
-/** Gets a supervisor's yes to one sale past the list, and leads to the counter. */
+/** Gets supervisor approval for one sale that bypasses the waiting list, then opens the counter. */
 export function BypassForm(props: { eventId: string; chosen: WaitingListRow | undefined; onLeave(): void }) {
   const { eventId, chosen, onLeave } = props
   const [, navigate] = useLocation()

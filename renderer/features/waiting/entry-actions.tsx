@@ -21,7 +21,7 @@ import { usePageKeys } from '../../ui/use-page-keys'
 
 const text = laterText.waitingText
 
-/** Somebody on the list: what to tell them, and what can be done for them. */
+/** A waiting-list entry: what to tell the customer, and the available actions. */
 export function EntryActions(props: {
   eventId: string
   currency: string

@@ -8,7 +8,7 @@ import { laterText } from '../../ui/text/later'
 const text = laterText.waitingText.late
 const nearMs = foyerMinutes * 60_000
 
-/** Names those who said that they are coming, and are about to lose their places or have just lost them. */
+/** Lists customers who confirmed they are coming, but whose seats are about to be released or just have been. */
 export function LateGuests({ entries, now }: { entries: readonly WaitingListRow[]; now: number }) {
   const timeZone = useTimeZone()
   const said = entries.flatMap(({ name, standing: status, offer, lapse, isHere }) => {

@@ -4,6 +4,6 @@ import { terminal } from '../../transport'
 
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
 
-/** A performance's waiting list, for pages that only mention its people. It is empty until it is known. */
+/** A performance's waiting list, for pages that only refer to its customers. Empty until loaded. */
 export const useWaitingList = (eventId: string): readonly WaitingListRow[] =>
   useStates(open, eventId).value?.wishes ?? []

@@ -26,7 +26,7 @@ export function statusInWords({ standing: status, isHere, lapse }: WaitingListRo
   return (isHere && inFoyer[status]) || text.standing[status]
 }
 
-/** The wishes whose name or telephone number fits what was typed. Those who have bought come last. */
+/** The entries whose name or phone number matches the search text. Customers who have already bought come last. */
 export function entriesFor(entries: readonly WaitingListRow[], typed: string): readonly WaitingListRow[] {
   const fits = seeker(typed)
   return entries
@@ -47,7 +47,7 @@ function entryInWords(entry: WaitingListRow, { ticketTypes }: WaitingList): stri
     .join(' · ')
 }
 
-/** The line, as a group of radio buttons. Those who still wait have numbers. */
+/** The waiting list as a radio group. Customers who are still waiting are numbered. */
 export function WaitingListEntries(props: {
   list: WaitingList
   rows: readonly WaitingListRow[]

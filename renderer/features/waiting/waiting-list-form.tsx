@@ -84,12 +84,12 @@ function problemsOf(draft: WaitingListDraft, entries: readonly WaitingListRow[],
   }
 }
 
-/** Takes a wish. Somebody whom the venue does not know yet becomes a customer. */
+/** Adds an entry to the waiting list, creating a customer record if the person is new. */
 export function WaitingListForm(props: {
   eventId: string
   list: WaitingList
   areDoorsOpen: boolean
-  /** The wish to change. */
+  /** The entry to edit. */
   before: WaitingListRow | undefined
   onEntered(username: string): void
   onLeave(): void

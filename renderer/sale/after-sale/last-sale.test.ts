@@ -8,7 +8,7 @@ const receipt = receiptOf('order', 32_00, 50_00)
 const last = lastSaleOf(receipt, false)
 const order = (more: Partial<Order>): Order => ({ ...receipt.order, ...more })
 
-it('tells the change as it was corrected', () => {
+it('shows the corrected change', () => {
   const payments = receipt.order.payments.map(payment => ({ ...payment, tenderedMinor: 52_00 }))
   expect(lastSaleNow(last, order({ payments }))).toEqual({
     ...last,
@@ -19,7 +19,7 @@ it('tells the change as it was corrected', () => {
 })
 
 it.each(['pending', 'refund-due', 'refunded'] as const)(
-  'leaves out an exchange’s card that is %s',
+  'ignores an exchange’s card payment that is %s',
   status => {
     const card = {
       paymentId: 'card',
@@ -32,14 +32,14 @@ it.each(['pending', 'refund-due', 'refunded'] as const)(
   },
 )
 
-it('tells a reservation as paid once it is', () => {
+it('shows a reservation as paid once it has been paid', () => {
   const reserved = lastSaleOf({ changeMinor: 0, order: order({ status: 'reserved', payments: [] }) }, false)
   expect(reserved.as).toBe('reserved')
   expect(lastSaleNow(reserved, order({ status: 'paying' }))).toBe(reserved)
   expect(lastSaleNow(reserved, order({}))?.as).toBe('cash')
 })
 
-it('has nothing to tell of a sale that was undone, let go or given back', () => {
+it('shows nothing for a sale that was undone, released or refunded', () => {
   expect(lastSaleNow(last, order({ status: 'void' }))).toBeUndefined()
   expect(lastSaleNow(last, order({ status: 'released' }))).toBeUndefined()
   const refunds = [{} as Order['refunds'][number]]

@@ -48,7 +48,7 @@ const sold = () => {
 }
 
 describe('undoing the last sale', () => {
-  it('asks once, then says what goes back and how', async () => {
+  it('asks for confirmation once, then shows what to refund and how', async () => {
     const { till, undoing, asked } = sold()
     undoing.ask()
     expect(asked).toEqual([])
@@ -61,7 +61,7 @@ describe('undoing the last sale', () => {
     expect(till.getState().undo).toBeUndefined()
   })
 
-  it('forgets the question when the cashier goes on selling, and never what is to be given back', async () => {
+  it('dismisses the prompt when the cashier keeps selling, but never a refund due', async () => {
     const { till, undoing } = sold()
     undoing.ask()
     undoing.goOn()
@@ -72,7 +72,7 @@ describe('undoing the last sale', () => {
     expect(till.getState().undo).toMatchObject({ is: 'done' })
   })
 
-  it('never voids twice: neither by two confirmations nor by a lost answer', async () => {
+  it('never voids twice, whether after a double confirmation or a lost response', async () => {
     const { till, undoing, asked, script } = sold()
     script.send = () => {
       throw new Disconnected(true)
@@ -83,7 +83,7 @@ describe('undoing the last sale', () => {
     expect(till.getState().undo?.is).toBe('done')
   })
 
-  it('takes up after a reload what was under way', async () => {
+  it('resumes an undo in progress after a reload', async () => {
     const first = sold()
     first.undoing.ask()
     first.till.setState(({ undo }) => ({ undo: undo && { ...undo, is: 'sending' } }))
@@ -93,7 +93,7 @@ describe('undoing the last sale', () => {
     expect(again.till.getState().undo?.is).toBe('done')
   })
 
-  it('says why when it was refused, and leaves the sale as it is', async () => {
+  it('reports why it was refused, and leaves the sale unchanged', async () => {
     const { till, undoing, refused, script } = sold()
     script.send = () => {
       throw new Refusal('GIFT_TOO_LOW', { code: 'G-1', balanceMinor: 0, currency: 'EUR' })
@@ -104,7 +104,7 @@ describe('undoing the last sale', () => {
     expect(till.getState()).toMatchObject({ undo: undefined, lastSale: { number: 'T03-000123' } })
   })
 
-  it('waits for a supervisor’s yes after its time, and is the same step with it', async () => {
+  it('waits for supervisor approval after the time limit, then retries the same step', async () => {
     const { till, undoing, wanted, script } = sold()
     script.send = () => {
       throw new Refusal('APPROVAL_NEEDED', {})
@@ -119,7 +119,7 @@ describe('undoing the last sale', () => {
     await vi.waitFor(() => expect(till.getState().undo?.is).toBe('done'))
   })
 
-  it('lets a reservation go, and has nothing to undo where there is none or it is an invoice', async () => {
+  it('releases a reservation, and does nothing if there is no sale or it is an invoice', async () => {
     const { till, undoing, asked } = sold()
     till.setState(({ lastSale }) => ({ lastSale: lastSale && { ...lastSale, as: 'invoice' } }))
     undoing.ask()
@@ -131,7 +131,7 @@ describe('undoing the last sale', () => {
   })
 })
 
-it('hands back all cash in one sum, and each card by itself', () => {
+it('refunds all cash as one amount, and each card separately', () => {
   const part = (method: 'cash' | 'card', amountMinor: number) => ({ ...back, method, amountMinor })
   const parts = [part('cash', 10_00), part('card', 5_00), part('cash', 2_50), part('card', 7_00)]
   expect(handedBack(parts).map(({ method, amountMinor }) => `${method} ${amountMinor}`)).toEqual([

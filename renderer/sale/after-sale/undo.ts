@@ -58,7 +58,7 @@ export function createUndoing({ till, orders, outcomes, askApproval, onRefused }
   }
 
   return {
-    /** Asks whether the last sale is to be taken back. */
+    /** Asks the cashier to confirm undoing the last sale. */
     ask() {
       const { lastSale, undo, sale } = till.getState()
       if (!lastSale || undo || sale.step !== 'open' || !canBeUndone(lastSale)) return

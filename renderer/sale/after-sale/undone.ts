@@ -4,14 +4,14 @@ import { currency } from '#shared/base/money'
 import { moneyBack } from '../payment/sale'
 
 /**
- * The undo of the last sale. The cashier confirms it once (`asking`). It has one id, so it is never done twice. The
- * money to return stays on the screen until the cashier has returned it.
+ * The undo of the last sale. The cashier confirms it once (`asking`). Its fixed id makes it idempotent. The refund stays
+ * on the screen until the cashier has handed it over.
  */
 export const undone = z.object({
   orderId: id,
   operationId: id,
   number: z.string(),
-  /** What was sold, in a few words. */
+  /** A short description of what was sold. */
   about: z.string().default(''),
   currency,
   is: z.enum(['asking', 'sending', 'done']),

@@ -1,6 +1,6 @@
 import type { TillStore } from '../till-store'
 
-/** Runs a basket action exclusively, so that nothing is sold meanwhile. Skips the action if the till is busy. */
+/** Runs a basket action exclusively, so that no sale can run concurrently. Skips the action if the till is busy. */
 export function createAlone(till: TillStore) {
   return async <T>(work: () => Promise<T>): Promise<T | undefined> => {
     const { sale, underWay } = till.getState()

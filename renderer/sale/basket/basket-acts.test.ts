@@ -44,11 +44,11 @@ function putAsideWith(...answers: (Error | undefined)[]) {
   return { till, basketActs, notices, asked }
 }
 
-describe('putting a basket aside', () => {
+describe('parking a basket', () => {
   it.each([
     ['the terminal', new Refusal('OUTCOME_UNKNOWN', {})],
     ['the page', new Disconnected(true)],
-  ])('is told as what it is where %s lost the answer, and not as a hold that ran out', async (_, lost) => {
+  ])('is reported as parked, not as an expired hold, when %s lost the response', async (_, lost) => {
     const { till, basketActs, notices, asked } = putAsideWith(lost, new Disconnected(false))
     await basketActs.putAside('Ines')
     expect(asked).toHaveLength(3)
@@ -57,7 +57,7 @@ describe('putting a basket aside', () => {
     expect(notices.map(notice => notice?.what)).toEqual(['The basket has been parked for Ines.'])
   })
 
-  it('says so where the hold had run out before', async () => {
+  it('reports a hold that had already expired', async () => {
     const gone = new Refusal('HOLD_EXPIRED', { why: 'ran-out', gone: [], stillFree: [] })
     const { till, basketActs, notices } = putAsideWith(new Disconnected(true), gone)
     await expect(basketActs.putAside('Ines')).rejects.toBe(gone)
@@ -65,7 +65,7 @@ describe('putting a basket aside', () => {
     expect(notices).toHaveLength(1)
   })
 
-  it('is not asked again where nothing was sent', async () => {
+  it('is not retried if nothing was sent', async () => {
     const { basketActs, asked } = putAsideWith(new Disconnected(false))
     await expect(basketActs.putAside('Ines')).rejects.toBeInstanceOf(Disconnected)
     expect(asked).toHaveLength(1)

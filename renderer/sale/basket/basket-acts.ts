@@ -23,8 +23,8 @@ export interface BasketActsOptions {
 }
 
 /**
- * Extends a basket, puts it aside, or recalls it. Each relocation generates the new basket's id, so a retry is the same relocation.
- * After a lost answer the till retries until the outcome is certain. Failures reject with a `CallFailure`, which the
+ * Extends, parks or recalls a basket. Each relocation generates the new basket's id up front, so retries are idempotent.
+ * After a lost response, the till retries until the outcome is certain. Failures reject with a `CallFailure`, which the
  * caller reports.
  */
 export function createBasketActs(options: BasketActsOptions) {
@@ -60,7 +60,7 @@ export function createBasketActs(options: BasketActsOptions) {
   return {
     /** Holds the picked places, for actions that need a basket. @returns the basket's id */
     hold: () => alone(held),
-    /** Adds the places that `send` takes into the basket with these ids. @returns the basket; undefined if the till is busy */
+    /** Adds places by calling `send` with the basket and order ids. @returns the basket; undefined if the till is busy */
     add: (send: (ids: { basketId: string; orderId: string }) => Promise<Basket>) =>
       alone(async () => {
         await held()
@@ -82,7 +82,7 @@ export function createBasketActs(options: BasketActsOptions) {
         const { answer: given } = await move(() => baskets.extend({ basketId, newBasketId }))
         if (given.basketId !== basketId) till.setState({ basketId: given.basketId })
       }),
-    /** Keeps the basket under a name for a customer who comes back, and makes room for the next one. */
+    /** Parks the basket under a customer's name, and frees the till for the next customer. */
     putAside: (customerName: string) =>
       alone(async () => {
         const basketId = await held()
@@ -96,7 +96,7 @@ export function createBasketActs(options: BasketActsOptions) {
         till.setState(nextCustomer)
         if (wasLost) notify({ tone: 'warn', ...tillText.isPutAside(customerName) })
       }),
-    /** Ends the basket with a step that gives its places to the venue. @returns the places that it had */
+    /** Ends the basket with a step that turns its places into house seats. @returns the places that it held */
     giveToHouse: (send: (ids: { basketId: string; operationId: string }) => Promise<unknown>) =>
       alone(async () => {
         const basketId = await held()
@@ -107,7 +107,7 @@ export function createBasketActs(options: BasketActsOptions) {
         till.setState({ ...nextCustomer, goods: till.getState().goods })
         return lines
       }),
-    /** Takes a basket that was put aside, here or at another till. */
+    /** Recalls a basket parked at this or another till. */
     recall: (from: { terminalId: string; basketId: string }) =>
       alone(async () => {
         const { terminalId, basketId } = from
@@ -127,8 +127,8 @@ export function createBasketActs(options: BasketActsOptions) {
 }
 
 /**
- * Sends a relocation, and resends it after a lost answer: the terminal carries it out once and repeats the result.
- * @throws a `CallFailure` if the relocation was not made
+ * Sends a relocation, and retries after a lost response. The terminal applies it once and returns the same result.
+ * @throws a `CallFailure` if the relocation did not happen
  */
 async function moved<T>(
   outcomes: Outcomes,
@@ -143,7 +143,7 @@ async function moved<T>(
   return { answer: end.answer.done, wasLost: end.wasLost }
 }
 
-/** Whether a retry's failure leaves the outcome of the first try unknown. */
+/** Whether a retry's failure leaves the outcome of the first attempt unknown. */
 const saysNothing = (failure: unknown) =>
   failure instanceof Disconnected ||
   (isRefusal(failure) && ['OUTCOME_UNKNOWN', 'STARTING', 'NO_QUORUM', 'STORAGE_FULL'].includes(failure.code))

@@ -10,14 +10,14 @@ const none = { known: true, byId: new Map<string, { lines: TicketLine[] }>() }
 const unknown = { known: false, byId: new Map<string, { lines: TicketLine[] }>() }
 
 describe('afterFeed', () => {
-  it('tells that a hold ended, with what was in it', () => {
+  it('reports an ended hold with its contents', () => {
     expect(afterFeed(open, none, seen(heldSeat(9)))).toEqual({
       till: { asked: [], basketId: undefined },
       ended: { lines: [heldSeat(9)] },
     })
   })
 
-  it('does not tell of an end this page asked for, or is asking about', () => {
+  it('does not report an end that this page requested or is checking', () => {
     for (const busy of [
       { underWay: 1 },
       {
@@ -31,21 +31,21 @@ describe('afterFeed', () => {
     expect(afterFeed({ ...open, basketId: undefined }, none, seen(heldSeat(9))).ended).toBeUndefined()
   })
 
-  it('waits for a basket that was opened and is not in the picture yet', () => {
+  it('waits for a new basket that is not in the feed yet', () => {
     expect(afterFeed(open, none, none).till).not.toHaveProperty('basketId')
   })
 
-  it('says nothing while the feed has not come back', () => {
+  it('reports nothing until the feed has reconnected', () => {
     expect(afterFeed(open, unknown, seen(heldSeat(9)))).toEqual({ till: { asked: [] } })
   })
 
-  it('finds its basket again after a reload, or forgets it', () => {
+  it('restores its basket after a reload, or forgets it', () => {
     const reloaded = { ...open, picks: [picked(2)] }
     expect(afterFeed(reloaded, seen(heldSeat(9)), unknown).till).toMatchObject({ picks: [] })
     expect(afterFeed(reloaded, none, unknown)).toEqual({ till: { asked: [], basketId: undefined } })
   })
 
-  it('clears the marks of what the picture now shows', () => {
+  it('clears pending marks once the feed shows the change', () => {
     const place = { eventId: 'suites', areaId: 'stalls', slot: 9 }
     const asked = [{ ...place, doing: 'hold' as const, answered: true }]
     expect(afterFeed({ ...open, asked }, seen(heldSeat(9)), none).till.asked).toEqual([])

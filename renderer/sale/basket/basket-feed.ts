@@ -1,7 +1,7 @@
 import type { TicketLine } from '#shared/orders/order'
 import { stillAsked, type TillState } from '../till-store'
 
-/** The terminal's baskets as the page knows them; `known` after the first snapshot. */
+/** The page's view of the terminal's baskets. `known` is true after the first snapshot. */
 export interface BasketsSeen<B> {
   known: boolean
   byId: ReadonlyMap<string, B>

@@ -8,7 +8,7 @@ it.each([
   [undefined, 1],
   ['EUR', 1],
   ['CHF', 0],
-])('beside tickets in %s, %i gift card in euro stays, and the till says if it goes', (currency, staying) => {
+])('with tickets in %s, keeps %i euro gift card and warns if it is removed', (currency, staying) => {
   const till = createTillStore(memoryStorage())
   till.setState({ goods: [{ kind: 'gift', code: 'G1', priceMinor: 20_00, currency: 'EUR' }] })
   const notices: Notice[] = []

@@ -2,7 +2,10 @@ import { basketText } from '../../ui/text'
 import type { Notice } from '../rules/notices'
 import type { TillStore } from '../till-store'
 
-/** Takes the goods out once the basket has tickets in another currency: the bill would show their prices in that one. */
+/**
+ * Removes the goods once the basket has tickets in another currency, since the bill would show their prices in the wrong
+ * currency.
+ */
 export function dropForeignGoods(
   till: TillStore,
   heldCurrency: string | undefined,

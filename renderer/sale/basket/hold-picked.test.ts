@@ -23,11 +23,11 @@ describe('holdPicked', () => {
     new Refusal('SOLD_OUT', {} as never),
     new Refusal('OUTCOME_UNKNOWN', {}),
     new Disconnected(false),
-  ])('keeps what was picked, for another basket, after %s', async failure => {
+  ])('keeps the picks for a new basket after %s', async failure => {
     expect(await afterFailure(failure)).toMatchObject({ basketId: undefined, picks: [picked(2)] })
   })
 
-  it('waits for the basket where the page lost the answer and it may still open', async () => {
+  it('waits for the basket if the response was lost and it may still open', async () => {
     expect(await afterFailure(new Disconnected(true))).toMatchObject({ basketId: 'basket', picks: [] })
   })
 })

@@ -28,17 +28,17 @@ export interface PlacesOptions {
   /** Resolves when the screen shows the basket that the terminal returned. */
   shown: (basket: Basket) => Promise<void>
   notify: (notice: Notice | undefined) => void
-  /** Free seats to offer instead of a taken seat, the nearest first. */
+  /** Available seats to offer instead of a taken seat, nearest first. */
   nearest: (gone: PlaceId) => NearSeat[]
   /** The venue's time zone. */
   timeZone: () => string
-  /** Whether so few places are left that the picks must be held at once. */
+  /** Whether so few places are left that the picks must be held immediately. */
   areFewLeft: (picks: readonly PickedTickets[]) => boolean
-  /** Alternatives when too few of the wanted places are left. `own`: the part that the basket already has. */
+  /** Finds alternatives when too few of the requested places are left. `own` lists those already in the basket. */
   elsewhere: (wanted: readonly PlaceSelection[], own: readonly PlaceId[]) => Promise<Elsewhere[]>
 }
 
-/** Sends the messages about a basket one after another, in the order of the clicks. */
+/** Sends a basket's requests one at a time, in click order. */
 export function createMessages(options: PlacesOptions) {
   const { till, selling, basket, shown, notify, nearest, elsewhere, timeZone } = options
   let queue = Promise.resolve()
@@ -82,8 +82,8 @@ export function createMessages(options: PlacesOptions) {
   }
 
   /**
-   * Holds `wanted` together with all picked places: a basket is held as a whole.
-   * @param instead places that the same step releases, or takes again
+   * Holds `wanted` together with all picked places, since a basket is held as a whole.
+   * @param instead places that the same step releases or holds again
    */
   function hold(
     wanted: readonly PlaceSelection[],
@@ -140,7 +140,7 @@ export function createMessages(options: PlacesOptions) {
     )
   }
 
-  /** Holds the picked places. If they are sold out, removes them, so that the total shows nothing unsellable. */
+  /** Holds the picked places. If they are sold out, removes them, so that the total includes only tickets that can be sold. */
   function holdPicks() {
     const { picks } = till.getState()
     const ask: typeof selling.hold = async input => {
@@ -154,7 +154,7 @@ export function createMessages(options: PlacesOptions) {
     return hold([], [], undefined, undefined, ask, wantedOf(picks))
   }
 
-  /** The offers for a taken seat: the same ticket on the nearest free seats. */
+  /** The alternatives to a taken seat: the same ticket on the nearest available seats. */
   function insteadOf(seat: SeatChoice) {
     const { ticketType, priceType } = seat
     return nearest(seat).map(near => ({ ...near, ticketType, priceType }))

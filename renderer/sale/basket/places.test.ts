@@ -39,7 +39,7 @@ const seat = { eventId: 'suites', areaId: 'stalls', slot: 9, ticketType: 'zone-a
 const seatNine = { pick: 'slot', ...seat }
 
 describe('toggleSeat', () => {
-  it('opens a basket with the first seat and adds the next one to it, in the order of the clicks', async () => {
+  it('opens a basket with the first seat and adds the next, in click order', async () => {
     const { till, terminal, places, shows } = start()
     void places.toggleSeat(seat)
     void places.toggleSeat({ ...seat, slot: 10 })
@@ -55,7 +55,7 @@ describe('toggleSeat', () => {
     expect(till.getState()).toMatchObject({ asked: [], underWay: 0, basketId })
   })
 
-  it('drops a seat that is held; the last one closes the basket', async () => {
+  it('releases a held seat, and closes the basket with the last one', async () => {
     const { till, terminal, places, shows } = start([heldSeat(9)])
     void places.toggleSeat(seat)
     const call = await terminal.next('drop')
@@ -68,7 +68,7 @@ describe('toggleSeat', () => {
     expect(till.getState()).toMatchObject({ basketId: undefined, asked: [] })
   })
 
-  it('takes a double click for one', async () => {
+  it('treats a double click as a single click', async () => {
     const { terminal, places } = start()
     void places.toggleSeat(seat)
     void places.toggleSeat(seat)
@@ -76,7 +76,7 @@ describe('toggleSeat', () => {
     expect(terminal.calls).toHaveLength(1)
   })
 
-  it('says who has the seat, and draws a new basket id for the next try', async () => {
+  it('reports who has the seat, and generates a new basket id for the next attempt', async () => {
     const { till, terminal, places, notice } = start()
     void places.toggleSeat(seat)
     const call = await terminal.next('hold')
@@ -132,7 +132,7 @@ describe('toggleSeat', () => {
 })
 
 describe('general admission', () => {
-  it('is only picked, until a seat is held: then everything is', async () => {
+  it('is only picked until a seat is held, and is then held too', async () => {
     const { till, terminal, places, shows } = start()
     void places.add(picked(2))
     expect(till.getState().picks).toEqual([picked(2)])
@@ -146,7 +146,7 @@ describe('general admission', () => {
     expect((await terminal.next('hold')).input).toMatchObject({ wanted: [{ ...any, count: 1 }] })
   })
 
-  it('is held at once when the last places are near: nobody else is promised them', async () => {
+  it('is held immediately when few places are left, so that they are not promised twice', async () => {
     const { till, terminal, places, shows } = start([], { left: 14 })
     void places.add(picked(2))
     expect(terminal.calls).toEqual([])
@@ -158,7 +158,7 @@ describe('general admission', () => {
     expect(till.getState().picks).toEqual([])
   })
 
-  it('leaves the basket when others have taken the last places: its sum could not be sold', async () => {
+  it('is removed from the basket when other tills have taken the last places', async () => {
     const venue = { left: 1_000 }
     const { till, terminal, places, notice } = start([], venue)
     void places.add(picked(5))
@@ -171,7 +171,7 @@ describe('general admission', () => {
     expect(terminal.calls).toHaveLength(1)
   })
 
-  it('takes away what was picked, or the last place that is held', async () => {
+  it('removes a picked ticket, or the last held place', async () => {
     const { till, terminal, places } = start([heldPlace(1), heldPlace(2)])
     till.setState({ picks: [picked(2, { priceType: 'child' })] })
     void places.takeAway(picked(1, { priceType: 'child' }))
@@ -182,7 +182,7 @@ describe('general admission', () => {
 })
 
 describe('releaseAll', () => {
-  it('forgets what was picked and frees what is held', async () => {
+  it('clears the picks and releases the held places', async () => {
     const { till, terminal, places, shows } = start([heldSeat(9)])
     void places.releaseAll()
     const call = await terminal.next('release')
@@ -192,7 +192,7 @@ describe('releaseAll', () => {
     expect(till.getState()).toMatchObject({ basketId: undefined, orderId: undefined, asked: [], underWay: 0 })
   })
 
-  it('keeps the basket when the terminal cannot say that it is free', async () => {
+  it('keeps the basket if the terminal cannot confirm the release', async () => {
     const { till, terminal, places, notice } = start([heldSeat(9)])
     void places.releaseAll()
     await (await terminal.next('release')).refuse(new Refusal('NO_QUORUM', {}))
@@ -202,7 +202,7 @@ describe('releaseAll', () => {
 })
 
 describe('holdAgain', () => {
-  it('asks for the same seats and as many places of general admission', async () => {
+  it('requests the same seats and the same number of general admission places', async () => {
     const { terminal, places } = start()
     void places.holdAgain([heldSeat(9), heldPlace(1), heldPlace(2)])
     expect((await terminal.next('hold')).input).toMatchObject({

@@ -11,14 +11,14 @@ import { createMessages, type PlacesOptions } from './messages'
 
 export type { SeatChoice }
 
-/** Choosing and holding. Nothing changes while a sale is being paid or checked. */
+/** Actions for picking and holding places. They do nothing while a sale is being paid or checked. */
 export function createPlaces(options: PlacesOptions) {
   const { till, selling, shown, notify, areFewLeft } = options
   const { inTurn, hold, holdPicks, drop, lines, settled } = createMessages(options)
   const isOpen = () => till.getState().sale.step === 'open'
 
   return {
-    /** Holds a seat, or drops it when it is held already. */
+    /** Holds a seat, or releases it if it is already held. */
     toggleSeat(seat: SeatChoice) {
       const { asked } = till.getState()
       if (!isOpen() || asked.some(request => isSamePlace(request, seat))) return settled()
@@ -27,7 +27,7 @@ export function createPlaces(options: PlacesOptions) {
       return hold([{ pick: 'slot', eventId, areaId, slot, ticketType, priceType }])
     },
 
-    /** Holds the free ones of `seats` in one step. `onHeld` gets the places that others took meanwhile. */
+    /** Holds whichever of `seats` are available, in one step. `onHeld` receives the places that other tills took first. */
     holdFree(seats: readonly SeatChoice[], onHeld: (taken: readonly PlaceId[]) => void) {
       if (!isOpen()) return settled()
       const taken: PlaceId[] = []
@@ -39,12 +39,12 @@ export function createPlaces(options: PlacesOptions) {
           priceType: seat.priceType,
         }),
       )
-      // The next key needs these seats in the basket on the screen.
+      // Wait until the displayed basket includes these seats, since the next key depends on them.
       const tell = (basket: Basket) => shown(basket).then(() => onHeld(taken))
       return hold(wanted, [], undefined, tell, holdingTheFree(options, taken))
     },
 
-    /** Holds blocked places. `unblock` sends the step that takes them from the venue into the basket with these ids. */
+    /** Holds blocked places. `unblock` sends the step that moves them from house seats into the basket with the given ids. */
     holdBlocked(
       seats: readonly SeatChoice[],
       unblock: (ids: { basketId: string; orderId: string }) => Promise<Basket>,
@@ -74,7 +74,7 @@ export function createPlaces(options: PlacesOptions) {
       })
     },
 
-    /** Adds places of general admission: held when a basket is open, else only picked. */
+    /** Adds general admission places. They are held if a basket is open, and otherwise only picked. */
     add(more: PickedTickets) {
       if (!isOpen()) return settled()
       const { basketId, picks } = till.getState()
@@ -95,7 +95,7 @@ export function createPlaces(options: PlacesOptions) {
       return isOpen() && underWay === 0 && picks.length > 0 && areFewLeft(picks) ? holdPicks() : settled()
     },
 
-    /** Takes `count` tickets of a kind away, the last ones added first. */
+    /** Removes `count` tickets of one kind, most recently added first. */
     takeAway(kind: Pick<PickedTickets, 'eventId' | 'ticketType' | 'priceType'>, count = 1) {
       if (!isOpen()) return settled()
       const { picks } = till.getState()
@@ -111,7 +111,7 @@ export function createPlaces(options: PlacesOptions) {
       )
     },
 
-    /** Resolves when everything that was asked so far is answered. */
+    /** Resolves when all requests so far have completed. */
     settled,
 
     drop: (places: readonly PlaceId[]) => (isOpen() ? drop(places) : settled()),
@@ -136,7 +136,7 @@ export function createPlaces(options: PlacesOptions) {
       )
     },
 
-    /** Holds an ended basket's tickets again: the same seats, and as many places of general admission. */
+    /** Holds an ended basket's tickets again: the same seats, and the same number of general admission places. */
     holdAgain(again: readonly TicketLine[]) {
       return isOpen() ? hold(wantedAgain(again), again) : settled()
     },
@@ -159,7 +159,7 @@ function wantedAgain(again: readonly TicketLine[]): PlaceSelection[] {
   return [...seats, ...counts.values()]
 }
 
-/** Returns a hold that retries without the seats that others took meanwhile, and adds those seats to `taken`. */
+/** Returns a hold function that retries without any seats lost to other tills, and adds those seats to `taken`. */
 function holdingTheFree({ till, selling }: PlacesOptions, taken: PlaceId[]): typeof selling.hold {
   return async input => {
     for (;;) {

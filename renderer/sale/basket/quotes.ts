@@ -3,7 +3,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Basket } from '#shared/selling/contract'
 import type { TillStore } from '../till-store'
 
-/** What a basket costs with the customer's vouchers. */
+/** A basket's price after applying the customer's vouchers. */
 export type Quote = Awaited<ReturnType<TerminalClient['selling']['quote']>>
 
 /** A quote, valid only for the basket, lines and vouchers in `for`. */
@@ -66,11 +66,11 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
     async add(basketId: string, code: string) {
       const { vouchers } = till.getState()
       if (vouchers.includes(code)) return
-      // The sum is not certain meanwhile.
+      // The total is uncertain until the quote arrives.
       till.setState(({ underWay }) => ({ underWay: underWay + 1 }))
       try {
         const { discounts } = await selling.quote({ basketId, vouchers: [...vouchers, code] })
-        // Store the code in the venue's own spelling.
+        // Store the code in its canonical form.
         till.setState(now => ({ vouchers: [...new Set([...now.vouchers, discounts.at(-1)?.code ?? code])] }))
         await renew()
       } finally {

@@ -1,13 +1,13 @@
 import type { PlaceSelection } from '#shared/selling/contract'
 import { requestOf } from '../rules/requests'
 
-/** A key that comes sooner after a refusal was pressed before the cashier had read it. */
+/** A key pressed within this time of a refusal is assumed to come before the cashier has read it. */
 const readsWithinMs = 1200
 
 /**
- * Adds up the presses of price keys that a sold-out zone refuses one after another, so that the till offers other places
- * for the whole party.
- * @returns a function to call with each refused request, the basket's tickets that it included, and when it was made
+ * Accumulates consecutive price key presses that are refused because the zone is sold out, so that the till can offer
+ * alternatives for the whole party.
+ * @returns a function to call with each refused request, the basket tickets that it included, and its time
  */
 export function refusedPresses(now = () => performance.now()) {
   let last = { more: [] as Extract<PlaceSelection, { pick: 'any' }>[], atMs: 0 }

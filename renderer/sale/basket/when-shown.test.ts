@@ -21,7 +21,7 @@ describe('whenShown', () => {
     vi.useRealTimers()
   })
 
-  it('acts once, in the moment in which the picture comes', async () => {
+  it('acts once, as soon as the feed update arrives', async () => {
     const act = vi.fn()
     const picture = whenShown(baskets => baskets.has('one'), act)
     show('other')
@@ -33,7 +33,7 @@ describe('whenShown', () => {
     expect(act).toHaveBeenCalledOnce()
   })
 
-  it('begins to count when it is asked, and does not wait for ever then', async () => {
+  it('starts its timeout only when awaited, and then does not wait forever', async () => {
     const act = vi.fn()
     const picture = whenShown(baskets => baskets.has('one'), act)
     await vi.advanceTimersByTimeAsync(60_000)
@@ -44,7 +44,7 @@ describe('whenShown', () => {
     expect(act).toHaveBeenCalledOnce()
   })
 
-  it('does nothing once it is stopped', () => {
+  it('does nothing after it is stopped', () => {
     const act = vi.fn()
     whenShown(baskets => baskets.has('one'), act).stop()
     show('one')

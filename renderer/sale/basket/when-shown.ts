@@ -13,7 +13,7 @@ export interface AwaitedPicture {
   stop(): void
 }
 
-/** How long to wait for the feed after the terminal has answered. */
+/** How long to wait for the feed after the terminal has responded. */
 const lateMs = 1_000
 
 /**

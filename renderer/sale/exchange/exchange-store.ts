@@ -11,7 +11,10 @@ import { recalled, type TillMemory } from '../till-store'
 /** Epoch milliseconds. */
 const epochMs = z.number()
 
-/** How an exchange's difference is settled: the payments, or the refund method. By default money goes back the way it came. */
+/**
+ * How an exchange's difference is settled: the payments, or the refund method. Refunds default to the original payment
+ * method.
+ */
 const settlement = z.object({ payments: z.array(tender), to: refundMethod.optional() })
 export type ExchangeSettlement = z.infer<typeof settlement>
 
@@ -32,24 +35,24 @@ const inHand = z.object({ amountMinor, currency })
 const kept = z.object({
   orderId: id,
   number: z.string(),
-  /** Generated when the exchange begins. Retries reuse it, unless a check found that it was not made. */
+  /** Generated when the exchange begins. Retries reuse it, unless a check confirmed that the exchange did not happen. */
   operationId: id,
-  /** The order's, which is needed before a reloaded page has read that. */
+  /** The order's currency, which is needed after a reload before the order has loaded. */
   currency: currency.optional(),
-  /** The tickets that come back. */
+  /** The tickets being returned. */
   places: z.array(place),
-  /** It changes a reservation, so nothing is paid now. With no `places`, it adds tickets. */
+  /** The exchange changes a reservation, so nothing is paid now. If `places` is empty, it only adds tickets. */
   isReserved: z.boolean().optional(),
   /** The id of the order's card payment for this exchange. */
   cardPaymentId: id.optional(),
-  /** The cash of its split, which the cashier holds and nothing has booked yet. */
+  /** Cash from a split payment that the cashier is holding and that has not been recorded yet. */
   inHand: inHand.optional(),
   stands,
 })
 
 /** The exchange at this page's counter, with the live state of its order. */
 export interface ExchangeInProgress extends z.infer<typeof kept> {
-  /** Undefined after a reload, until it is read. Its payments are those that money goes back to. */
+  /** Undefined after a reload until the order has loaded. Refunds go to this order's payments. */
   order: Order | undefined
 }
 
@@ -62,19 +65,19 @@ const exchanged = z.object({
   differenceMinor: z.number(),
   changeMinor: amountMinor,
   back: z.array(z.object({ method: paymentMethod, amountMinor })),
-  /** The step, while money that it made due has not gone back. */
+  /** The id of the step, for as long as its refund is outstanding. */
   dueIn: id.optional(),
   isPaidBack: z.boolean().optional(),
-  /** For a reservation: what it costs now. */
+  /** For a reservation: its new total. */
   reservedMinor: amountMinor.optional(),
-  /** The answer was lost, and a later check found that the exchange was made. */
+  /** The response was lost, and a later check confirmed that the exchange succeeded. */
   checked: z.boolean(),
 })
 export type Exchanged = z.infer<typeof exchanged>
 
 /**
- * An exchange that ended without being made. `settledThere`: its card was answered on the order's page. `overtaken`:
- * somebody else changed the order so that nothing was left to exchange.
+ * An exchange that ended without completing. `settledThere`: its card payment was resolved on the order's page.
+ * `overtaken`: a concurrent change to the order left nothing to exchange.
  */
 const stopped = kept
   .pick({ orderId: true, number: true, inHand: true })
@@ -96,7 +99,7 @@ const remembered = z.object({
 })
 const storageName = 'ticketcd.exchange'
 
-/** The exchange of a till: begun on an order's page, carried out at the counter, and kept through a reload. */
+/** A till's exchange, which starts on an order's page, is completed at the counter and survives a reload. */
 export function createExchangeStore(memory: TillMemory) {
   const { exchange, done, stopped } = recalled(memory, storageName, remembered) ?? {}
   const store = create<ExchangeState>(() => ({
@@ -123,7 +126,7 @@ export function mayLeave({ stands: { is } }: ExchangeInProgress): boolean {
   return is === 'waiting' || is === 'choosing'
 }
 
-/** The state after an exchange that was not made. A cashier who left it herself is only told of cash to give back. */
+/** The state after an exchange that did not complete. If the cashier cancelled it, they are shown only any cash to return. */
 export function stop(
   { orderId, number, inHand }: ExchangeInProgress,
   why: Stopped['why'],
@@ -134,12 +137,12 @@ export function stop(
   }
 }
 
-/** The tickets that come back, as the order has them. */
+/** The order's lines for the tickets being returned. */
 export function givenLines({ order, places }: Pick<ExchangeInProgress, 'order' | 'places'>): TicketLine[] {
   return order ? keptLines(order).filter(line => places.some(place => isSamePlace(place, line))) : []
 }
 
-/** Updates the exchange's order. Tickets that somebody else removed from the order leave the exchange too. */
+/** Updates the exchange's order. Tickets that were removed from the order elsewhere are removed from the exchange too. */
 export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeState> {
   const { exchange } = state
   if (exchange?.orderId !== order.orderId) return {}

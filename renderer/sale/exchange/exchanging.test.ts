@@ -91,7 +91,7 @@ function counter(answers: ExchangeResponse[], settled: SettleResponse[] = [], st
 }
 
 describe('an exchange', () => {
-  it('is told with its change, and leaves the counter free', async () => {
+  it('is reported with its change, and frees the counter', async () => {
     const { settle, now, till } = counter([exchangedOrder('step-1')])
     await settle(cash)
     expect(now()).toMatchObject({
@@ -101,7 +101,7 @@ describe('an exchange', () => {
     expect(till.getState()).toMatchObject({ sale: { step: 'open' }, basketId: undefined })
   })
 
-  it('keeps its id and everything that was chosen when it is refused', async () => {
+  it('keeps its id and selection when it is refused', async () => {
     const { settle, ids, now, till, notices } = counter([
       new Refusal('BASKET_CHANGED', {}),
       exchangedOrder('step-1'),
@@ -114,7 +114,7 @@ describe('an exchange', () => {
     expect(ids()).toEqual(['step-1', 'step-1'])
   })
 
-  it('that gives something away waits for a supervisor’s yes, and is the same step with it', async () => {
+  it('that gives something away waits for supervisor approval, then retries the same step', async () => {
     const { settle, asked, ids, exchange, now } = counter([
       new Refusal('APPROVAL_NEEDED', {}),
       exchangedOrder('step-1'),
@@ -128,7 +128,7 @@ describe('an exchange', () => {
     expect(exchange.mock.calls.at(-1)).toMatchObject([{ approval: 'yes' }])
   })
 
-  it('has the yes to a comp before its card is asked for the rest', async () => {
+  it('gets approval for a comp before charging the rest to a card', async () => {
     const { settle, asked, askCard, basket, exchanges } = counter([])
     const { exchange } = exchanges.getState()
     const order = { lines: [], refunds: [] } as unknown as Order
@@ -140,7 +140,7 @@ describe('an exchange', () => {
     await vi.waitFor(() => expect(askCard).toHaveBeenCalledOnce())
   })
 
-  it('whose answer is lost is asked about until its end is certain', async () => {
+  it('is polled after a lost response until its outcome is certain', async () => {
     const lost = () => new Disconnected(true)
     const done = counter([lost()], [lost(), { outcome: 'done', order: exchangedOrder('step-1') }])
     await done.settle(cash)
@@ -158,7 +158,7 @@ describe('an exchange', () => {
     expect(not.ids()[1]).not.toBe('step-1')
   })
 
-  it('is asked about after a reload of the page', async () => {
+  it('is checked after a page reload', async () => {
     const checking = { is: 'sending' as const, settlement: cash, sentAt: 0 }
     const page = counter([], [{ outcome: 'done', order: exchangedOrder('step-1') }], checking)
     await page.resume()
@@ -166,15 +166,15 @@ describe('an exchange', () => {
     expect(page.exchange).not.toHaveBeenCalled()
   })
 
-  it('is one however often its button is pressed', async () => {
+  it('is sent once however often its button is pressed', async () => {
     const { settle, exchange } = counter([exchangedOrder('step-1')])
     await Promise.all([settle(cash), settle(cash), settle(cash)])
     expect(exchange).toHaveBeenCalledTimes(1)
   })
 })
 
-describe('the difference on a card', () => {
-  it('is not sent before the device has charged it, and nothing is left of it when it did not', async () => {
+describe('paying the difference by card', () => {
+  it('sends the exchange only after the charge, and leaves nothing behind if the card is not charged', async () => {
     const { settle, notCharged, exchange, askCard, settlePayment, now, till } = counter([])
     await settle(card)
     expect(askCard).toHaveBeenCalledWith(expect.objectContaining({ orderId: 'order-1', amountMinor: 8_00 }))
@@ -188,7 +188,7 @@ describe('the difference on a card', () => {
     expect(till.getState().sale.step).toBe('open')
   })
 
-  it('is not charged after all when Enter follows the word that it was declined, and the next keys wait for that', async () => {
+  it('ignores an Enter pressed after a decline, and queues the next keys until the decline is recorded', async () => {
     const { settle, notCharged, charged, goingBack, exchange, now } = counter([])
     await settle(card)
     const said = notCharged()
@@ -200,7 +200,7 @@ describe('the difference on a card', () => {
     expect(goingBack()).toBeUndefined()
   })
 
-  it('is asked about at the order when the device says nothing, and the till is free', async () => {
+  it('leaves the payment open on the order and frees the till if the device does not respond', async () => {
     const { settle, unanswered, settlePayment, now, till } = counter([])
     await settle(card)
     unanswered()
@@ -210,7 +210,7 @@ describe('the difference on a card', () => {
     expect(now().stopped).toMatchObject({ number: 'T01-000001', why: 'unanswered' })
   })
 
-  it('is not confirmed again once its charge is recorded on the order’s page', async () => {
+  it('does not confirm a charge that was already recorded on the order’s page', async () => {
     const { settle, follow, charged, exchange, till, now } = counter([])
     const withCard = (status: string) => ({ payments: [{ paymentId: 'card-1', status }] }) as Order
     await settle(card)
@@ -223,7 +223,7 @@ describe('the difference on a card', () => {
     expect(now().stopped?.why).toBe('settledThere')
   })
 
-  it('is asked of no device while it is not on record', async () => {
+  it('does not contact the device until the payment is recorded', async () => {
     const { settle, askCard, now, notices } = counter([])
     askCard.mockRejectedValueOnce(new Refusal('NO_QUORUM', {}))
     await settle(card)
@@ -231,7 +231,7 @@ describe('the difference on a card', () => {
     expect(notices.at(-1)).toBeDefined()
   })
 
-  it('that was charged is remembered when the exchange is refused', async () => {
+  it('remembers a successful charge when the exchange is refused', async () => {
     const { settle, charged, now, ids } = counter([new Refusal('NO_QUORUM', {}), exchangedOrder('step-1')])
     await settle(card)
     await charged({ reference: 'A-77' })

@@ -24,8 +24,8 @@ const cardMinorOf = ({ payments }: ExchangeSettlement) =>
 const shortMs = 180_000
 
 /**
- * Exchanges tickets of an order for those in the basket. Runs one try at a time, under the exchange's operation id.
- * After a lost answer, queries the terminal until the outcome is certain.
+ * Exchanges an order's tickets for those in the basket. Runs one attempt at a time, under the exchange's operation id.
+ * After a lost response, polls the terminal until the outcome is certain.
  */
 export function createExchanging(options: ExchangingOptions) {
   const { till, exchanges, orders, basket, extend, notify, askApproval, now, outcomes } = options
@@ -78,7 +78,8 @@ export function createExchanging(options: ExchangingOptions) {
       else askForApproval(exchange.orderId, settlement, again)
       return
     }
-    // No refusal: a check found the step not done. No delayed copy can take effect now, and a retry needs a new id.
+    // Without a refusal, a check has confirmed that the step did not happen. No delayed copy can take effect now, and a
+    // retry needs a new id.
     const fresh = refused === undefined ? { operationId: newId() } : {}
     if (cardMinorOf(stands.settlement) > 0)
       stand({ is: 'card', settlement: stands.settlement, charged: true }, fresh)
@@ -92,7 +93,10 @@ export function createExchanging(options: ExchangingOptions) {
 
   let isAsking = false
 
-  /** Runs an order step other than the exchange itself, one at a time. Shows a notice if it fails, unless it only lacks a shift. */
+  /**
+   * Runs an order step other than the exchange itself, one at a time. Shows a notice if it fails, unless the cause is a
+   * missing shift.
+   */
   async function carryOutBeside(send: (step: StepId) => Promise<Order>): Promise<StepEnd | undefined> {
     const exchange = current()
     if (!exchange || isAsking) return undefined
@@ -108,14 +112,14 @@ export function createExchanging(options: ExchangingOptions) {
     return end
   }
 
-  /** @returns whether the till is back at choosing */
+  /** @returns whether the exchange is back in the `choosing` state */
   async function sayNotCharged(): Promise<boolean> {
     const { stands, cardPaymentId: paymentId } = current() ?? {}
     if (stands?.is !== 'card' || !paymentId) return false
     const end = await carryOutBeside(step =>
       orders.settlePayment({ ...step, paymentId, by: 'device', outcome: 'not-charged' }),
     )
-    // Somebody else may already have recorded this on the order's page.
+    // Another user may already have recorded this on the order's page.
     const isSaid = end?.how === 'done' || (end?.how === 'not-done' && isRefusal(end.refused, 'ORDER_IS'))
     if (isSaid) backToChoosing()
     return isSaid
@@ -125,7 +129,7 @@ export function createExchanging(options: ExchangingOptions) {
   let approvedBefore: string | undefined
 
   /**
-   * Makes the exchange with the given payments or refund method. A card is charged first.
+   * Completes the exchange with the given payments or refund method. Any card is charged first.
    * @param approval a supervisor's approval, if the exchange gives something away
    */
   async function settle(settlement: ExchangeSettlement, approval?: string): Promise<void> {
@@ -173,7 +177,7 @@ export function createExchanging(options: ExchangingOptions) {
   let goingBack: Promise<boolean> | undefined
 
   return {
-    /** Begins to exchange these tickets. @returns false while another exchange is being paid or checked */
+    /** Starts an exchange of these tickets. @returns false while another exchange is being paid or checked */
     begin(order: Order, lines: readonly TicketLine[]): boolean {
       const { exchange } = exchanges.getState()
       if (exchange && !mayLeave(exchange)) return false
@@ -206,7 +210,7 @@ export function createExchanging(options: ExchangingOptions) {
         goingBack = undefined
       })
     },
-    /** While "not charged" is being recorded: resolves to whether the cashier can choose another way to pay. */
+    /** While "not charged" is being recorded, resolves to whether the cashier can choose another payment method. */
     goingBack: () => goingBack,
     /** The device gave no result. Leaves the payment open on the order, and frees the till for the next customer. */
     unanswered() {
@@ -267,7 +271,7 @@ function exchangedOf(
   }
 }
 
-/** The cashier may hold cash for it. Beside a charged card, that cash waits for the next try. */
+/** The cashier may be holding cash for the exchange. If a card was also charged, the cash is kept for the retry. */
 function notMade({ currency }: ExchangeInProgress, settlement: ExchangeSettlement = { payments: [] }) {
   const { what, next } = tillText.exchange.notMade
   const cashMinor = sum(

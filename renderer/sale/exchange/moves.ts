@@ -24,7 +24,7 @@ export interface ExchangingOptions {
   /** This page's basket, from the terminal's feed. */
   basket: () => DisplayedBasket | undefined
   whenHeld: WhenHeld
-  /** Restarts the basket's hold time. Called when little is left, since a card payment takes a while. */
+  /** Restarts the basket's hold time. Called when little time is left, since a card payment takes a while. */
   extend: () => Promise<unknown>
   notify: (notice: Notice | undefined) => void
   /** Whether the user needs a supervisor's approval for an exchange that gives this away. */
@@ -63,7 +63,7 @@ export function exchangeMoves({
   function backToChoosing(more: Partial<ExchangeInProgress> = {}) {
     stand({ is: 'choosing' }, more)
     const { basketId } = till.getState()
-    // Forget the basket if it expired meanwhile.
+    // Forget the basket if it has expired in the meantime.
     till.setState({ sale: openSale, basketId: basket() && basketId })
   }
 

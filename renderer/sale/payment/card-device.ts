@@ -1,43 +1,43 @@
 import type { CardDeviceKind } from '#shared/cards/card-device'
 
-/** A device's result for a charge. `nothing`: it did not answer, so the card may or may not be charged. */
+/** A device's result for a charge. `nothing` means it did not respond, so the card may or may not have been charged. */
 export type DeviceResult =
   | { says: 'charged'; reference?: string; cardLastFour?: string }
   | { says: 'declined' }
   | { says: 'nothing' }
 
-/** The card that an order waits for. */
+/** An order's pending card payment. */
 export interface AskedCard {
   orderId: string
   paymentId: string
 }
 
 /**
- * A card terminal outside the application. The till calls it only after the waiting order is stored in the cluster. If
- * the result is lost (a cable, a reload, a power cut), that order keeps the places until the device or the cashier says
- * what happened. Each `signal` stops the waiting, once the cashier or another window has decided.
+ * A card terminal outside the application. The till calls it only after the pending order is stored in the cluster. If
+ * the result is lost (through a loose cable, a reload or a power cut), the order keeps its places until the device or the
+ * cashier reports the outcome. Each `signal` aborts the wait once the cashier or another window has resolved the payment.
  */
 export interface CardDevice {
   /** The kind of device used for the latest charge. */
   readonly kind: CardDeviceKind
   /** Asks the device to charge the card. Repeating a `paymentId` retries the same payment. */
   charge(card: AskedCard, signal: AbortSignal): Promise<DeviceResult>
-  /** Asks what became of an earlier charge. @returns undefined if only a person can tell */
+  /** Queries the outcome of an earlier charge. @returns undefined if it has to be checked manually */
   findOut(card: AskedCard, signal: AbortSignal): Promise<DeviceResult> | undefined
 }
 
-/** Where a person enters the result, `answer` resolves the pending charge. */
+/** A device whose result is entered manually. `answer` resolves the pending charge. */
 export interface AnsweredDevice extends CardDevice {
   answer(word: DeviceResult): void
 }
 
-/** How long the simulated device is waited for. */
+/** The timeout for the simulated device. */
 const patienceMs = 60_000
 
 /**
- * The device that this till's settings name. `manual`: the cashier keys the amount into the device and enters its
- * result here. `simulated`: for training, buttons beside the payment act as the customer's card; it never answers by
- * itself. `driven`: the device answers, through `driven`.
+ * The device configured for this till. `manual`: the cashier keys the amount into the device and enters its result here.
+ * `simulated`: for training; buttons beside the payment act as the customer's card, and it never responds automatically.
+ * `driven`: an integrated device, which responds through `driven`.
  * @param kindNow returns the kind from this till's settings
  */
 export function createCardDevice(
@@ -46,7 +46,7 @@ export function createCardDevice(
 ): AnsweredDevice {
   let answerNow = (_: DeviceResult) => {}
   let kind = kindNow()
-  /** A payment is finished on the device it began on, whatever a manager sets meanwhile. */
+  /** A payment finishes on the device it started on, even if a manager changes the setting in the meantime. */
   const begin = () => {
     kind = kindNow()
     return kind

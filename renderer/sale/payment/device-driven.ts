@@ -7,16 +7,19 @@ import type { AskedCard, DeviceResult } from './card-device'
 
 const retryMs = 1_000
 
-/** The till is restarting, or the page has lost it. The card terminal may go on meanwhile. */
+/** The till is restarting or the page is disconnected. The card terminal may still be processing the payment. */
 const isAway = (failure: unknown) =>
   failure instanceof Disconnected || isRefusal(failure, 'STARTING') || isRefusal(failure, 'NOT_SIGNED_IN')
 
-/** The card terminal that the till's core drives. A lost call is never sent again: the page asks for its outcome. */
+/**
+ * The integrated card terminal, controlled by the till's core. A lost call is never resent; the page queries its outcome
+ * instead.
+ */
 export function createDrivenDevice(
   cardTerminal: Pick<TerminalClient['cardTerminal'], 'charge' | 'outcome'>,
   wait: (ms: number) => Promise<void>,
 ) {
-  /** Why the last card was not charged, if the terminal has said so. */
+  /** Why the last card was not charged, if the terminal gave a reason. */
   const useRefused = create<{ paymentId?: string; outcome?: NotDone }>(() => ({}))
 
   async function wordOf({ paymentId }: AskedCard, signal: AbortSignal, first: () => Promise<CardOutcome>) {
@@ -44,7 +47,7 @@ export function createDrivenDevice(
 
   return {
     useRefused,
-    /** @param once a card that was tried before is not tried again */
+    /** @param once if true, a charge that was already attempted is not retried */
     charge: ({ orderId, paymentId }: AskedCard, signal: AbortSignal, once = false) =>
       wordOf({ orderId, paymentId }, signal, () => cardTerminal.charge({ orderId, paymentId, once })),
     findOut: (card: AskedCard, signal: AbortSignal) =>

@@ -3,7 +3,7 @@ import { receiptOf } from '../../testing/scripted-selling'
 import { heldSeat } from '../../testing/tickets'
 import { devicePaymentOf } from './device-payment'
 
-it('tells the card that is asked now among all of them, and the cash in hand with its change', () => {
+it('identifies the current card among several, and the cash in hand with its change', () => {
   const { order } = receiptOf('order', 6_800, 6_800)
   const pending = { status: 'pending' as const, at: '2026-11-20T18:30:00Z' }
   const payments = [

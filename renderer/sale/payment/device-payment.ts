@@ -8,7 +8,7 @@ import { isCollected, openCard } from '#shared/orders/order-rules'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { billOfOrder, labelOf } from '../rules/bill'
 
-/** The details that the cashier needs of an order that waits for a card device. */
+/** The details shown to the cashier for an order that is waiting for a card device. */
 export const devicePayment = z.object({
   orderId: id,
   /** The card payment that is at the device now. */
@@ -64,7 +64,7 @@ export function devicePaymentOf(order: Order): DevicePayment {
   }
 }
 
-/** What the customer is paying now: a deposit, or what the deposits have left of the total. */
+/** The amount being paid now: a deposit, or the balance after deposits. */
 function askedMinor(order: Order): number {
   const deposits = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'pending')
   if (deposits.length === 0) return order.totalMinor - depositedMinor(order)
@@ -72,8 +72,8 @@ function askedMinor(order: Order): number {
 }
 
 /**
- * A card payment's final result, with the id of the step that records it: charged, not charged, charged although nobody
- * takes the tickets, or replaced by another way to pay.
+ * A card payment's final result, with the id of the step that records it: charged, not charged, charged but the tickets
+ * are no longer wanted, or replaced by another payment method.
  */
 export const lastWord = z.object({
   operationId: id,

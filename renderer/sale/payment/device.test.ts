@@ -26,7 +26,7 @@ function orderThat(status: Order['status'], payment: Order['payments'][number]['
 
 type RecordedDeviceCall = { says: string; input: Record<string, unknown> }
 
-/** @param cardTerminal the procedures of a driven terminal; without them, the cashier enters each result */
+/** @param cardTerminal the procedures of an integrated card terminal; if omitted, the cashier enters each result */
 function start(
   memory = memoryStorage(),
   cardTerminal?: Record<'charge' | 'outcome', () => Promise<CardOutcome>>,
@@ -34,7 +34,7 @@ function start(
   const till = createTillStore(memory)
   const said: RecordedDeviceCall[] = []
   const notices: (Notice | undefined)[] = []
-  /** The terminal's answers to the next steps, and to queries for a step's outcome. */
+  /** The terminal's responses to the next steps, and to queries for a step's outcome. */
   const answers: { step: (() => Order)[]; settle: (() => unknown)[]; get?: Order } = { step: [], settle: [] }
   const step = (says: string) => async (input: object) => {
     said.push({ says, input: input as Record<string, unknown> })
@@ -72,8 +72,8 @@ const begun = (found = false, memory = memoryStorage()) => {
   return own
 }
 
-describe('a card at its device', () => {
-  it('is sold when the device says so, with what it printed and never a card number', async () => {
+describe('a card payment at the device', () => {
+  it('completes when the device approves it, storing the slip details but never a card number', async () => {
     const { till, said, answers, device } = begun()
     answers.step.push(() => orderThat('sold', 'captured'))
     device.answer({ says: 'charged', reference: 'A1', cardLastFour: '4242' })
@@ -84,7 +84,7 @@ describe('a card at its device', () => {
     expect(till.getState()).toMatchObject({ sale: { step: 'open' }, lastSale: { as: 'paid' } })
   })
 
-  it('writes nothing when it is declined: the places stay, and cash may take the card’s place', async () => {
+  it('writes nothing when declined, keeps the places and allows cash instead', async () => {
     const { till, said, answers, device, payments } = begun()
     device.answer({ says: 'declined' })
     await settled()
@@ -96,7 +96,7 @@ describe('a card at its device', () => {
     expect(till.getState().sale).toEqual({ step: 'open' })
   })
 
-  it('is asked for once more after it was declined', async () => {
+  it('can be retried after a decline', async () => {
     const { till, device, payments, answers } = begun()
     device.answer({ says: 'declined' })
     await settled()
@@ -108,12 +108,12 @@ describe('a card at its device', () => {
     expect(till.getState().sale.step).toBe('open')
   })
 
-  it('is asked about after a reload, since nobody knows what the device did', () => {
+  it('is queried after a reload, since the device’s result is unknown', () => {
     const { memory } = begun()
     expect(start(memory).till.getState().sale).toMatchObject({ step: 'device', is: 'unanswered' })
   })
 
-  it('hears no late word of a device once the cashier has said what it did', async () => {
+  it('ignores a late result from the device once the cashier has entered one', async () => {
     const { till, said, answers, device, payments } = begun()
     payments.unanswered()
     answers.step.push(() => orderThat('released', 'declined'))
@@ -125,7 +125,7 @@ describe('a card at its device', () => {
   })
 })
 
-describe('two cards of one sale', () => {
+describe('two cards in one sale', () => {
   const half = cardMinor / 2
   /** An order whose first card has the given status and whose second card is pending. */
   const halves = (first: 'pending' | 'captured'): Order => {
@@ -141,7 +141,7 @@ describe('two cards of one sale', () => {
     return own
   }
 
-  it('are asked one after another, and each word names its own', async () => {
+  it('are charged in turn, and each result identifies its own payment', async () => {
     const { till, said, answers, device } = atBoth()
     answers.step.push(
       () => halves('captured'),
@@ -160,7 +160,7 @@ describe('two cards of one sale', () => {
     expect(till.getState()).toMatchObject({ sale: { step: 'open' }, lastSale: { as: 'paid' } })
   })
 
-  it('are asked about one at a time after a reload: the one that is open', async () => {
+  it('are queried one at a time after a reload, starting with the pending one', async () => {
     const { memory, answers, device } = atBoth()
     answers.step.push(() => halves('captured'))
     device.answer({ says: 'charged' })
@@ -172,7 +172,7 @@ describe('two cards of one sale', () => {
     })
   })
 
-  it('go on with the second where another window has said what the first did', async () => {
+  it('continue with the second if another window has recorded the first result', async () => {
     const { till, answers, device } = atBoth()
     answers.step.push(() => {
       throw new Refusal('ORDER_IS', { number: 'T03-000123', status: 'paying' })
@@ -184,8 +184,8 @@ describe('two cards of one sale', () => {
   })
 })
 
-describe('a card at a driven terminal', () => {
-  it('is asked about, and not charged again, when the page loses the till', async () => {
+describe('a card payment at an integrated terminal', () => {
+  it('is queried, not charged again, when the page disconnects from the till', async () => {
     const calls: string[] = []
     const { till, answers, said, payments } = start(memoryStorage(), {
       async charge() {
@@ -206,15 +206,15 @@ describe('a card at a driven terminal', () => {
   })
 })
 
-describe('the last word', () => {
-  it('lets the places go where nothing was charged, and offers to hold them again', async () => {
+describe('the final result', () => {
+  it('releases the places if nothing was charged, and offers to hold them again', async () => {
     const { answers, payments, notice } = begun(true)
     answers.step.push(() => orderThat('released', 'declined'))
     await payments.say('not-charged')
     expect(notice()?.remedy).toMatchObject({ does: 'hold-again', lines: [{ slot: 9 }] })
   })
 
-  it('says that money is due back to the card where it was charged for nothing', async () => {
+  it('reports a refund due if the card was charged for a sale that did not go ahead', async () => {
     const { till, answers, payments, notice } = begun(true)
     answers.step.push(() => orderThat('released', 'refund-due'))
     await payments.say('refund-due')
@@ -222,7 +222,7 @@ describe('the last word', () => {
     expect(till.getState().lastSale).toBeUndefined()
   })
 
-  it('is asked about until it is certain when its answer is lost, and said once', async () => {
+  it('is polled until certain after a lost response, and is sent only once', async () => {
     const { till, said, answers, payments } = begun(true)
     answers.step.push(() => {
       throw new Disconnected(true)
@@ -238,7 +238,7 @@ describe('the last word', () => {
     expect(till.getState()).toMatchObject({ sale: { step: 'open' }, lastSale: { as: 'paid' } })
   })
 
-  it('is asked about again after a reload, under the same id', async () => {
+  it('is queried again with the same id after a reload', async () => {
     const first = begun(true)
     const { operationId } = { operationId: 'word' }
     first.till.setState({
@@ -255,7 +255,7 @@ describe('the last word', () => {
     expect(again.said).toEqual([])
   })
 
-  it('is what the order says where somebody else was first', async () => {
+  it('is taken from the order if another user recorded it first', async () => {
     const { till, answers, payments } = begun(true)
     answers.step.push(() => {
       throw new Refusal('ORDER_IS', { number: 'T03-000123', status: 'sold' })

@@ -15,7 +15,7 @@ import type { CardDevice, DeviceResult } from './card-device'
 import { type DevicePayment, devicePaymentOf, type DeviceResolution } from './device-payment'
 import { advance, changeMinorOf, type DeviceStatus, lastSaleOf, type SaleEvent } from './sale'
 
-/** What the device prints about a charge. */
+/** The details printed on the device's slip. */
 export interface Slip {
   reference?: string | undefined
   cardLastFour?: string | undefined
@@ -26,22 +26,22 @@ export type InsteadTenders = Parameters<TerminalClient['orders']['payInstead']>[
 export interface DevicePaymentsOptions {
   till: TillStore
   orders: Pick<TerminalClient['orders'], 'get' | 'settlePayment' | 'payInstead'>
-  /** The device this till asks. */
+  /** This till's card device. */
   device: () => CardDevice
   notify: (notice: Notice | undefined) => void
   outcomes: Outcomes
 }
 
 /**
- * Charges an order's cards on an external device, one after another, from the waiting order to the last result. Only an
+ * Charges an order's cards one after another on an external device, from the pending order to the final result. Only an
  * explicit result ends a payment. After any failure the customer keeps the places, and the till asks the device or the
- * cashier what became of the current card.
+ * cashier for the current card's outcome.
  */
 export function createDevicePayments({ till, orders, device, notify, outcomes }: DevicePaymentsOptions) {
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
   let hanging = new AbortController()
 
-  /** Has the device charge the card, or say what became of an earlier charge, and waits for its result. */
+  /** Asks the device to charge the card, or to report on an earlier charge, and waits for the result. */
   async function ask(payment: DevicePayment, how: 'charge' | 'findOut' = 'charge') {
     hanging.abort()
     const own = new AbortController()
@@ -52,7 +52,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     happened({ on: 'device-said', is: 'asking' })
     const word = await coming.catch((): DeviceResult => ({ says: 'nothing' }))
     const { sale } = till.getState()
-    // Somebody has decided meanwhile, or the till has moved on to another payment.
+    // The payment was resolved in the meantime, or the till has moved on to another one.
     if (own.signal.aborted || sale.step !== 'device' || sale.payment.paymentId !== paymentId) return
     if (word.says === 'charged') await say('charged', word)
     else happened({ on: 'device-said', is: word.says === 'declined' ? 'declined' : 'unanswered' })
@@ -89,7 +89,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
 
   async function ended(payment: DevicePayment, was: DeviceStatus, end: StepEnd) {
     if (end.how === 'done') return told(payment, end.order)
-    // Somebody else recorded a result first, so follow the order's state.
+    // Another user recorded a result first, so use the order's state.
     if (isRefusal(end.refused, 'ORDER_IS')) {
       const order = await orders.get({ orderId: payment.orderId }).catch(() => undefined)
       if (order && openCard(order)?.paymentId !== payment.paymentId) return told(payment, order, true)
@@ -102,7 +102,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     )
   }
 
-  /** @param elsewhere somebody else recorded the result first, and may already have tried the next card */
+  /** @param elsewhere another user recorded the result first, and may already have tried the next card */
   function told({ cashMinor, paymentId }: DevicePayment, order: Order, elsewhere = false) {
     if (order.status === 'paying') {
       const next = devicePaymentOf(order)
@@ -112,7 +112,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     }
     happened({ on: 'settled' })
     const { lines, number, currency, status } = order
-    // The card's own payment, or one that replaced it.
+    // Check this card's payment and any payment that replaced it.
     const isDeposited = order.payments
       .slice(order.payments.findIndex(payment => payment.paymentId === paymentId))
       .some(payment => payment.takenIn)
@@ -136,13 +136,13 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     else notify(withHoldAgain({ tone: 'warn', ...tillText.tender.letGo(number, inHand) }, lines))
   }
 
-  /** Asks the device about a payment without an answer. If it cannot be asked, the question stays with the cashier. */
+  /** Queries the device about a payment with no result. If the device cannot be queried, the cashier has to enter the result. */
   function findOut() {
     const { sale } = till.getState()
     if (sale.step === 'device' && sale.is === 'unanswered') void ask(sale.payment, 'findOut')
   }
 
-  /** Starts the charge. If the order was `found` already waiting, finds out what the device did instead. */
+  /** Starts the charge. If the order was `found` already pending, queries the device for the result instead. */
   function begin(payment: DevicePayment, found: boolean) {
     happened({ on: 'at-device', payment, is: found ? 'unanswered' : 'asking' })
     if (found) findOut()
@@ -165,7 +165,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     takeUp(order: Order) {
       if (till.getState().sale.step === 'open') begin(devicePaymentOf(order), true)
     },
-    /** Retries the charge after the device declined or did not answer. */
+    /** Retries the charge after the device declined or did not respond. */
     askAgain() {
       const { sale } = till.getState()
       if (sale.step === 'device' && sale.is !== 'asking') void ask(sale.payment)
@@ -174,9 +174,9 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     say,
     /** The cashier reports that the device declined the card. */
     declined: () => happened({ on: 'device-said', is: 'declined' }),
-    /** Nobody knows what the device did. */
+    /** Marks the device's result as unknown. */
     unanswered: () => happened({ on: 'device-said', is: 'unanswered' }),
-    /** Pays the current card's amount, and only that, in another way. */
+    /** Pays just the current card's amount by another method. */
     payInstead: (payments: InsteadTenders) =>
       settle('instead', step => orders.payInstead({ ...step, payments })),
     /** Postpones the payment to serve the next customer. The order stays in the list of open payments. */

@@ -64,7 +64,7 @@ const twoPlaces = [picked(2)] // 2 × €28.00
 const totalMinor = 5_600
 
 describe('pay', () => {
-  it('sells what was picked at once, and keeps number and change for the next sale', async () => {
+  it('sells picked tickets in one step, and keeps the order number and change until the next sale', async () => {
     const { till, terminal, payments } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(6_000)
@@ -86,7 +86,7 @@ describe('pay', () => {
     })
   })
 
-  it('sells a basket that is held', async () => {
+  it('sells a held basket', async () => {
     const { till, terminal, payments } = start({ basket: basketWith('basket', [heldSeat(9)]) })
     const paid = payments.pay(6_800)
     const call = await terminal.next('commit')
@@ -104,7 +104,7 @@ describe('pay', () => {
     expect(terminal.calls).toHaveLength(1)
   })
 
-  it('does not sell an empty basket, for too little, or while a hold is under way', async () => {
+  it('does not sell an empty basket, with too little cash, or while a hold is pending', async () => {
     const { till, terminal, payments } = start()
     await payments.pay(10_000)
     till.setState({ picks: twoPlaces })
@@ -114,7 +114,7 @@ describe('pay', () => {
     expect(terminal.calls).toEqual([])
   })
 
-  it('is on record before its message leaves', async () => {
+  it('is stored before its request is sent', async () => {
     const { till, terminal, payments, memory } = start()
     till.setState({ picks: twoPlaces })
     void payments.pay(totalMinor)
@@ -126,7 +126,7 @@ describe('pay', () => {
     })
   })
 
-  it('keeps the basket and the order after a refusal, and says why', async () => {
+  it('keeps the basket and the order after a refusal, and gives the reason', async () => {
     const { till, terminal, payments, notice } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -138,7 +138,7 @@ describe('pay', () => {
     expect(notice()).toMatchObject({ what: 'Floor has only 1 left.' })
   })
 
-  it('waits for a supervisor’s yes to what is given away, and is the same sale with it', async () => {
+  it('waits for supervisor approval for free tickets, then retries the same sale', async () => {
     const { till, terminal, payments, asked, notice } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(6_000)
@@ -157,7 +157,7 @@ describe('pay', () => {
     })
   })
 
-  it('shows the new price, and sells at it once the customer agreed', async () => {
+  it('shows the new price, and sells at that price once the customer agrees', async () => {
     const { till, terminal, payments, notice } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -171,14 +171,14 @@ describe('pay', () => {
   })
 })
 
-describe('a lost answer', () => {
+describe('a lost response', () => {
   const lost = [
     new Refusal('OUTCOME_UNKNOWN', {}),
     new Disconnected(true),
     new TerminalFault('it broke inside'),
     new Error('anything else'),
   ]
-  it.each(lost)('asks what became of the sale after %s', async failure => {
+  it.each(lost)('queries the sale’s outcome after %s', async failure => {
     const { asking, till, terminal, payments } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(6_000)
@@ -196,7 +196,7 @@ describe('a lost answer', () => {
     })
   })
 
-  it('asks until it is told, ever more slowly, and takes no answer for none', async () => {
+  it('polls with backoff until the outcome is known, and never treats a failed query as not sold', async () => {
     const { asking, till, terminal, payments, delays } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -212,7 +212,7 @@ describe('a lost answer', () => {
     expect(till.getState().sale).toMatchObject({ step: 'not-sold', attempt: { tenderedMinor: totalMinor } })
   })
 
-  it('says what somebody has to mend before there can be an answer, and goes on asking', async () => {
+  it('reports a problem that needs fixing before the outcome can be known, and keeps polling', async () => {
     const { asking, till, terminal, payments } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -229,7 +229,7 @@ describe('a lost answer', () => {
     await paid
   })
 
-  it('says nothing of the money itself where the terminal had stopped in the middle: all its windows do', async () => {
+  it('shows no refund prompt of its own if the terminal stopped mid-sale, since every window reports that', async () => {
     const { till, terminal, payments, notice } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -240,7 +240,7 @@ describe('a lost answer', () => {
     expect(notice()).toBeUndefined()
   })
 
-  it('asks for the money back, then sells what is still there as another order', async () => {
+  it('prompts for a refund, then sells the remaining basket as a new order', async () => {
     const { till, terminal, payments } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -256,7 +256,7 @@ describe('a lost answer', () => {
     expect((input as { orderId: string }).orderId).not.toBe(buried)
   })
 
-  it('takes an order that was given up for one that was surely not made', async () => {
+  it('treats an abandoned order as definitely not sold', async () => {
     const { till, terminal, payments } = start()
     till.setState({ picks: twoPlaces })
     const paid = payments.pay(totalMinor)
@@ -265,7 +265,7 @@ describe('a lost answer', () => {
     expect(till.getState()).toMatchObject({ sale: { step: 'not-sold' }, orderId: undefined })
   })
 
-  it('is taken up again after a reload, before anything else is sold', async () => {
+  it('is checked again after a reload, before anything else is sold', async () => {
     const before = start()
     before.till.setState({ picks: twoPlaces })
     void before.payments.pay(6_000)
@@ -287,7 +287,7 @@ describe('a lost answer', () => {
 describe('take', () => {
   const card = [{ method: 'card' as const, amountMinor: totalMinor }]
 
-  it('holds what was only picked before a card is asked, and hands the order to the device', async () => {
+  it('holds picked places before charging a card, and passes the order to the device', async () => {
     const { till, terminal, payments, atDevice } = start()
     till.setState({ picks: twoPlaces })
     const taken = payments.take({ way: 'card', tenders: card })
@@ -303,7 +303,7 @@ describe('take', () => {
     expect(till.getState()).toMatchObject({ basketId: undefined, picks: [], lastSale: undefined })
   })
 
-  it('asks what the device did when the order was found waiting for it after a lost answer', async () => {
+  it('queries the device if the order is found pending after a lost response', async () => {
     const { till, terminal, payments, atDevice } = start({ basket: basketWith('basket', [heldSeat(9)]) })
     const taken = payments.take({ way: 'card', tenders: [{ method: 'card', amountMinor: 6_800 }] })
     await (await terminal.next('beginPayment')).refuse(new Disconnected(true))
@@ -315,7 +315,7 @@ describe('take', () => {
     expect(till.getState().lastSale).toBeUndefined()
   })
 
-  it('has no money to give back where a card was never asked', async () => {
+  it('has nothing to refund if the card was never sent to the device', async () => {
     const { till, terminal, payments, notice } = start({ basket: basketWith('basket', [heldSeat(9)]) })
     const taken = payments.take({ way: 'card', tenders: [{ method: 'card', amountMinor: 6_800 }] })
     await (await terminal.next('beginPayment')).refuse(new Disconnected(true))
@@ -325,7 +325,7 @@ describe('take', () => {
     expect(notice()).toMatchObject({ tone: 'warn' })
   })
 
-  it('keeps places for somebody, and tells it as not paid', async () => {
+  it('reserves places for a customer, and reports them as unpaid', async () => {
     const { till, terminal, payments } = start({ basket: basketWith('basket', [heldSeat(9)]) })
     till.setState({ vouchers: ['TEN'] })
     const until = '2026-11-20T17:30:00Z'

@@ -23,8 +23,8 @@ type Tender = Parameters<TerminalClient['selling']['commit']>[0]['payments'][num
 type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']
 
 /**
- * How the basket is to be paid. Cash and gift cards sell at once. With a card, the order is stored first and then waits
- * for the device. A reservation or an invoice keeps the places without payment.
+ * How the basket is to be paid. Cash and gift cards complete the sale immediately. With a card, the order is stored first
+ * and then waits for the device. A reservation or an invoice keeps the places without payment.
  */
 export type CheckoutRequest =
   | { way: 'cash' | 'card' | 'split' | 'gift'; tenders: readonly Tender[] }
@@ -45,16 +45,19 @@ export interface PaymentsOptions {
   notify: (notice: Notice | undefined) => void
   /** Asks for a supervisor's approval before tickets are given away. */
   askApproval: (asked: ApprovalRequest) => void
-  /** The ticket types on the screen, at the prices they have now. */
+  /** The ticket types on the screen, at their current prices. */
   ticketTypes: () => readonly TicketType[]
-  /** The order now waits for the device. `found`: a check found it waiting, so the device's result is unknown. */
+  /**
+   * Called when the order is waiting for the device. `found` means a check found it already pending, so the device's
+   * result is unknown.
+   */
   onAtDevice: (payment: DevicePayment, found: boolean) => void
   /** Epoch milliseconds. */
   now: () => number
   outcomes: Outcomes
 }
 
-/** Takes payments, one sale at a time. After a lost answer, queries the terminal until the outcome is certain. */
+/** Takes payments, one sale at a time. After a lost response, polls the terminal until the outcome is certain. */
 export function createPayments(options: PaymentsOptions) {
   const {
     till,
@@ -187,14 +190,14 @@ export function createPayments(options: PaymentsOptions) {
     return isCard ? selling.beginPayment(paid) : selling.commit(paid)
   }
 
-  /** Holds the picked places first, for the ways to pay that need a basket. */
+  /** Holds the picked places first, for payment methods that need a basket. */
   async function hold(): Promise<string> {
     const ids = saleIds(till)
     await holdPicked({ till, selling, whenHeld }, ids, wantedOf(till.getState().picks))
     return ids.basketId
   }
 
-  /** Handles an order that was created: sold, kept for a customer, or waiting for a device. */
+  /** Handles a newly created order: sold, reserved for a customer, or waiting for a device. */
   function made(receipt: SaleReceipt, checked: boolean) {
     const { order } = receipt
     const isOver = stateOf(order).keepsPlacesAs === 'none'
@@ -211,7 +214,7 @@ export function createPayments(options: PaymentsOptions) {
     till.setState(next)
   }
 
-  /** @param wasCutShort the terminal stopped during the sale; all its windows report that until it is read */
+  /** @param wasCutShort the terminal stopped during the sale; all its windows report this until it is dismissed */
   function notSold(wasCutShort = false) {
     happened({ on: 'surely-not-sold' })
     const { sale } = till.getState()
@@ -243,7 +246,7 @@ export function createPayments(options: PaymentsOptions) {
       const { sale } = till.getState()
       if (sale.step === 'checking' && !outcomes.isFollowed(sale.attempt.orderId)) await follow(sale.attempt)
     },
-    /** The cashier has returned the money for a sale that was not made. */
+    /** The cashier has returned the money for a failed sale. */
     moneyReturned: () => happened({ on: 'money-returned' }),
   }
 }

@@ -17,31 +17,31 @@ const paying = advance(openSale, { on: 'pay', attempt })
 const checking = advance(paying, { on: 'answer-lost' })
 
 describe('advance', () => {
-  it('takes a second click on Pay for the first', () => {
+  it('ignores a second click on Pay', () => {
     expect(paying.step).toBe('paying')
     expect(advance(paying, { on: 'pay', attempt: { ...attempt, orderId: 'another' } })).toBe(paying)
   })
 
-  it('takes no other sale while one is being checked, or while money has to go back', () => {
+  it('accepts no other sale while one is being checked or a refund is due', () => {
     expect(advance(checking, { on: 'pay', attempt })).toBe(checking)
     const notSold = advance(checking, { on: 'surely-not-sold' })
     expect(advance(notSold, { on: 'pay', attempt })).toBe(notSold)
     expect(advance(notSold, { on: 'money-returned' })).toBe(openSale)
   })
 
-  it('opens again after a sale and after a refusal', () => {
+  it('reopens after a sale and after a refusal', () => {
     expect(advance(paying, { on: 'sold' })).toBe(openSale)
     expect(advance(paying, { on: 'refused' })).toBe(openSale)
     expect(advance(checking, { on: 'sold' })).toBe(openSale)
   })
 
-  it('does not take a refusal for certain once an answer was lost', () => {
+  it('does not treat a refusal as definite after a lost response', () => {
     expect(advance(checking, { on: 'refused' })).toBe(checking)
   })
 })
 
 describe('lastSaleOf', () => {
-  it('says what the order says, not what was asked', () => {
+  it('reflects the order, not the request', () => {
     const order = {
       orderId: 'order',
       number: 'T03-000123',

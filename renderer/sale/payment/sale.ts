@@ -33,7 +33,7 @@ export const attempt = z.object({
   tenderedMinor: amountMinor,
   currency,
   ticketCount: z.number(),
-  /** What was sold, in a few words. */
+  /** A short description of what was sold. */
   label: z.string(),
   places: z.array(placeId),
   /** Epoch milliseconds. */
@@ -42,16 +42,16 @@ export const attempt = z.object({
 export type PaymentAttempt = z.infer<typeof attempt>
 
 /**
- * The till's payment state. `paying`, `checking`: the outcome is not known yet. `not-sold`: certain, and lasts until
- * the cashier has returned the money. `device`: the order waits for the card device's result. `settling`: that result
- * is being written to the order.
+ * The till's payment state. `paying`, `checking`: the outcome is not known yet. `not-sold`: the sale definitely failed;
+ * lasts until the cashier has returned the money. `device`: the order is waiting for the card device's result.
+ * `settling`: that result is being written to the order.
  */
 export type CurrentSale =
   | { step: 'open' }
   | { step: 'paying'; attempt: PaymentAttempt }
   | { step: 'checking'; attempt: PaymentAttempt }
   | { step: 'not-sold'; attempt: PaymentAttempt }
-  /** An exchange is being paid, sent or checked. The till does nothing else meanwhile. */
+  /** An exchange is being paid, sent or checked. The till is locked until it ends. */
   | { step: 'exchanging' }
   | { step: 'device'; payment: DevicePayment; is: DeviceStatus }
   | { step: 'settling'; payment: DevicePayment; word: DeviceResolution }
@@ -112,11 +112,11 @@ export function advance(sale: CurrentSale, event: SaleEvent): CurrentSale {
   }
 }
 
-/** Money that goes back, and how. */
+/** A refund amount and its method. */
 export const moneyBack = z.object({ method: paymentMethod, amountMinor })
 export type PendingRefund = z.infer<typeof moneyBack>
 
-/** What the cashier hands back for these parts: all cash in one sum, and each card or voucher by itself. */
+/** The refunds for these parts: all cash as one amount, and each card or voucher separately. */
 export function handedBack(parts: readonly (Payment | Refund)[]): PendingRefund[] {
   const back: PendingRefund[] = []
   for (const part of parts) {
@@ -135,24 +135,24 @@ export const lastSale = z.object({
   totalMinor: amountMinor,
   tenderedMinor: amountMinor,
   changeMinor: amountMinor,
-  /** The part of it that was paid in cash, and what was handed over for that. */
+  /** The amount paid in cash, and the cash handed over for it. */
   cash: z.object({ dueMinor: amountMinor, givenMinor: amountMinor }).optional(),
-  /** How it was paid, without deposits. */
+  /** The payment methods used, excluding deposits. */
   methods: z.array(paymentMethod).default([]),
-  /** The answer was lost, and a later check found that the sale was made. */
+  /** The response was lost, and a later check confirmed that the sale succeeded. */
   checked: z.boolean(),
-  /** When it was made, if that was before the terminal's restart. */
+  /** The time of the sale, if it was before the terminal's restart. */
   earlierAt: z.string().optional(),
   as: z.enum(['cash', 'paid', 'reserved', 'invoice']).default('cash'),
-  /** A reservation's end, or an invoice's due date. */
+  /** A reservation's expiry, or an invoice's due date. */
   until: instant.optional(),
   invoice: z.string().optional(),
-  /** What was paid in advance, and is not part of `totalMinor`. */
+  /** The amount paid in advance, which is not included in `totalMinor`. */
   depositMinor: amountMinor.optional(),
-  /** It paid a reservation or an invoice. */
+  /** The payment was for a reservation or an invoice. */
   isPickUp: z.boolean().optional(),
   isForCollection: z.boolean().optional(),
-  /** It has neither tickets nor a gift card to print. */
+  /** The sale has no tickets or gift card to print. */
   hasOnlyReceipt: z.boolean().optional(),
   /** A short description of the tickets, and the money that an undo would return. */
   about: z.string().default(''),
@@ -160,7 +160,10 @@ export const lastSale = z.object({
 })
 export type LastSale = z.infer<typeof lastSale>
 
-/** An invoice, a deposit and a pick-up are taken back on their order's page: more than the last step would be lost. */
+/**
+ * Invoices, deposits and collections must be reversed on the order's page, because an undo would revert more than the
+ * last step.
+ */
 export const canBeUndone = ({ as, depositMinor, isPickUp }: LastSale): boolean =>
   as !== 'invoice' && !depositMinor && !isPickUp
 
@@ -173,10 +176,10 @@ export const cashPaymentsOf = ({ payments }: Pick<Order, 'payments'>): Payment[]
 /** Summarizes a receipt for the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
   const { orderId, number, currency } = order
-  // A card that was asked for an exchange has paid nothing of this sale.
+  // Count only captured payments, which excludes a card payment requested for an exchange.
   const payments = order.payments.filter(({ status }) => status === 'captured')
   const depositMinor = depositedMinor(order)
-  // Deposits changed hands earlier, so the sums are about the rest.
+  // Deposits were paid earlier, so the amounts cover only the balance.
   const rest = payments.filter(({ isDeposit }) => !isDeposit)
   const totalMinor = order.totalMinor - depositMinor + roundingIn({ ...order, payments: rest })
   const tenderedMinor = rest.reduce((sum, paid) => sum + handedMinor(paid), 0)

@@ -21,20 +21,20 @@ export function placesAvailability({
 }
 
 /**
- * Whether few places remain after taking `count`. The till then holds them at once, since another till could promise
- * them too. The threshold is the one at which the screen turns amber.
+ * Whether few places remain after taking `count`. If so, the till holds them immediately, since another till could
+ * promise them too. Uses the same threshold that turns the display amber.
  */
 export function areFewLeft({ capacity, left }: PlaceAvailability, count: number): boolean {
   return placesAvailability({ capacity, left: left - count }) !== 'plenty'
 }
 
-/** `placesStanding`, unless the event is not on sale at all. */
+/** Same as `placesAvailability`, unless the event is not on sale at all. */
 export function eventAvailability(event: PlaceAvailability & { status: EventStatus }): AvailabilityStatus {
   if (event.status === 'cancelled') return 'cancelled'
   return event.status === 'on-sale' ? placesAvailability(event) : 'closed'
 }
 
-/** The part of the venue that is gone, from 0 to 1. */
+/** The share of places taken, from 0 to 1. */
 export function fullness({ capacity, left }: PlaceAvailability): number {
   return capacity > 0 ? Math.min(1, Math.max(0, 1 - left / capacity)) : 1
 }

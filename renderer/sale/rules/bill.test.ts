@@ -3,7 +3,7 @@ import { heldPlace, heldSeat, picked } from '../../testing/tickets'
 import { billOf, countByPriceType, labelOf, numbersInWords, seatNumber } from './bill'
 
 describe('billOf', () => {
-  it('puts the venue’s fee on every ticket that costs anything, and says how much tax is in it', () => {
+  it('adds the venue’s fee to every paid ticket, and reports the included tax', () => {
     const charges = {
       fee: { name: 'Counter fee', perTicketMinor: 150, currency: 'EUR' },
       tax: { name: 'VAT', basisPoints: 1_000 },
@@ -15,7 +15,7 @@ describe('billOf', () => {
     expect(bill.taxes).toMatchObject([{ amountMinor: expect.any(Number) }])
   })
 
-  it('gives the tickets of a production its own tax and fee, beside those of the venue', () => {
+  it('applies a production’s own tax and fee to its tickets, and the venue’s to the rest', () => {
     const fee = { name: 'Fee', perTicketMinor: 2_00, currency: 'EUR' }
     const gala = { tax: { name: 'VAT', basisPoints: 500 }, fee: { ...fee, perTicketMinor: 3_50 } }
     const charges = { fee, tax: { name: 'VAT', basisPoints: 2_000 }, productions: { gala } }
@@ -36,7 +36,7 @@ describe('billOf', () => {
     })
   })
 
-  it('lists seats one by one and places of general admission by their count', () => {
+  it('lists seats individually and general admission places by count', () => {
     const basket = { currency: 'EUR', lines: [heldSeat(9), heldPlace(1), heldSeat(10), heldPlace(2)] }
     const bill = billOf(basket, [])
     expect(bill).toMatchObject({ ticketCount: 4, totalMinor: 2 * 6_800 + 2 * 2_800, currency: 'EUR' })
@@ -48,7 +48,7 @@ describe('billOf', () => {
     ])
   })
 
-  it('adds what is only picked to what is held, each event by itself', () => {
+  it('combines picked and held tickets, grouped by event', () => {
     const bill = billOf({ currency: 'EUR', lines: [heldSeat(9)] }, [picked(2, { eventId: 'other' })])
     expect(bill).toMatchObject({ ticketCount: 3, totalMinor: 6_800 + 2 * 2_800 })
     expect(bill.groups.map(group => group.eventId)).toEqual(['suites', 'other'])
@@ -63,7 +63,7 @@ describe('seatNumber', () => {
 })
 
 describe('countByPriceType', () => {
-  it('counts held and picked tickets together, of those that belong', () => {
+  it('counts the matching held and picked tickets together', () => {
     const held = [heldSeat(9), heldSeat(10, { priceType: 'child' }), heldSeat(1, { eventId: 'other' })]
     const counts = countByPriceType(held, [picked(2)], ticket => ticket.eventId === 'suites')
     expect([...counts]).toEqual([
@@ -77,7 +77,7 @@ describe('labelOf', () => {
   const label = (...[lines, picks = []]: [Parameters<typeof heldSeat>[0][], ReturnType<typeof picked>[]?]) =>
     labelOf(billOf({ currency: 'EUR', lines: lines.map(slot => heldSeat(slot)) }, picks))
 
-  it('names seats of one row, and counts anything else', () => {
+  it('lists the seats of a single row, and otherwise gives a count', () => {
     expect(label([9])).toBe('Row F, seat 9')
     expect(label([9, 10])).toBe('Row F, seats 9–10')
     expect(label([11, 9, 10])).toBe('Row F, seats 9–11')
@@ -93,10 +93,10 @@ describe('numbersInWords', () => {
     [['9', '11'], '9, 11'],
     [['3'], '3'],
     [['A3'], 'A3'],
-  ])('says of %j “%s”', (numbers, words) => expect(numbersInWords(numbers)).toBe(words))
+  ])('formats %j as “%s”', (numbers, words) => expect(numbersInWords(numbers)).toBe(words))
 })
 
-it('prices picked parties as the terminal will, and says when a price has too few tickets', () => {
+it('prices picked parties like the terminal does, and reports a price with too few tickets', () => {
   const family = { priceType: 'family', priceMinor: 50_03, party: 4 }
   expect(billOf(undefined, [picked(8, family)])).toMatchObject({ totalMinor: 100_06, unmet: undefined })
   expect(billOf(undefined, [picked(9, { fromCount: 10 })]).unmet).toMatchObject({ rule: 'from', has: 9 })

@@ -12,8 +12,8 @@ import { goodsInWords, type GoodsItem } from './goods'
 import { type PickedTickets, sameKind, ticketsOf } from './picks'
 
 /**
- * A line of the basket panel: one numbered seat, or `count` places of general admission. `held` lists those places, and
- * is empty if they are only picked. For a party's price, `of` has the whole sum.
+ * A line of the basket panel: one numbered seat, or `count` general admission places. `held` lists those places, and is
+ * empty if they are only picked. For a party price, `of` has the price of the whole party.
  */
 export type BillLine =
   | { kind: 'seat'; seat: TicketLine }
@@ -21,7 +21,7 @@ export type BillLine =
 
 type BillLineKind = Omit<PickedTickets, 'currency' | 'count'>
 
-/** Everything of one event, in the order it was added. */
+/** All lines for one event, in the order they were added. */
 export interface BillGroup {
   eventId: string
   eventName: string
@@ -34,29 +34,29 @@ export interface Bill {
   groups: BillGroup[]
   goods: readonly GoodsItem[]
   ticketCount: number
-  /** Tickets and goods. */
+  /** The number of tickets and goods. */
   itemCount: number
   /** What the tickets cost before discounts and fees. */
   ticketsMinor: number
   discounts: Order['discounts']
   fees: Order['fees']
-  /** In the total already. */
+  /** Already included in the total. */
   taxes: Order['taxes']
   totalMinor: number
   /** Undefined while the bill is empty. */
   currency: string | undefined
-  /** A price for which the tickets are too few. The bill cannot be paid like this. */
+  /** A price whose minimum ticket count is not met. The bill cannot be paid until it is. */
   unmet?: UnmetPrice | undefined
   /** Set during an exchange. `totalMinor` is then the difference. */
   exchange?: ExchangePart
 }
 
-/** Whether a held ticket is for one seat, and not for any place of an area. */
+/** Whether a held ticket is for a numbered seat rather than an unnumbered place in an area. */
 export function isNumbered(line: TicketLine): boolean {
   return line.placeLabel !== line.areaName
 }
 
-/** What the cashier can choose in the basket: each season ticket, each other seat, and one of the held standing places at each price. */
+/** The selectable basket lines: each season ticket, each other seat, and one held standing place per price. */
 export const choosableLines = (held: readonly TicketLine[]): TicketLine[] => [
   ...new Map(
     held.map(line => [
@@ -72,7 +72,7 @@ export function seatNumber(line: TicketLine): string {
   return seatOf(line.placeLabel)?.seat ?? line.placeLabel
 }
 
-/** What comes on top of the tickets' prices, or off them. */
+/** The charges and discounts applied to ticket prices. */
 export interface Pricing {
   charges: Charges
   discounts: Order['discounts']
@@ -109,7 +109,7 @@ export function billOf(
   }
 }
 
-/** The single tickets of a line of the bill, each at its own price. */
+/** The individual tickets in a bill line, each at its own price. */
 export function ticketsIn(line: BillLine): readonly (TicketLine | BillLineKind)[] {
   if (line.kind === 'seat') return [line.seat]
   return line.held.length > 0 ? line.held : ticketsOf({ ...line.of, count: line.count, currency: '' })
@@ -148,13 +148,13 @@ function addHeld(group: BillGroup, line: TicketLine) {
   else group.lines.push({ kind: 'places', of: { ...line, priceMinor }, count: 1, held: [line] })
 }
 
-/** What is in `bill` in a few words: `Row F, seats 9–11`, `2 × Floor standing`, or how many tickets; then goods. */
+/** A short description of `bill`: `Row F, seats 9–11`, `2 × Floor standing` or a ticket count, followed by any goods. */
 export function labelOf(bill: Bill): string {
   const goods = goodsRows(bill.goods).map(goodsInWords)
   return (bill.ticketCount === 0 && goods.length > 0 ? goods : [ticketsLabel(bill), ...goods]).join(', ')
 }
 
-/** The bill of an order, for its words. */
+/** Builds a bill from an order, in order to describe it. */
 export const billOfOrder = ({
   lines,
   currency,
@@ -189,12 +189,12 @@ function ticketsLabel(bill: Bill): string {
   return placeText.inRow(rowPart(seat), numbersInWords(seats.map(seatNumber)), seats.length)
 }
 
-/** `F` of `Row F, seat 9`. */
+/** The `F` in `Row F, seat 9`. */
 function rowPart(line: TicketLine): string {
   return seatOf(line.placeLabel)?.row ?? line.placeLabel
 }
 
-/** `9–11` where they follow one another, else `9, 11`. */
+/** `9–11` for consecutive numbers, otherwise `9, 11`. */
 export function numbersInWords(numbers: readonly string[]): string {
   const values = numbers.map(Number).sort((a, b) => a - b)
   const first = values[0] ?? Number.NaN
@@ -222,13 +222,13 @@ export function countByPriceType(
 
 /** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
 export interface ExchangePart {
-  /** The tickets that come back. */
+  /** The tickets being returned. */
   given: readonly TicketLine[]
   givenMinor: number
   /** The change in fees and discounts. */
   besidesMinor: number
-  /** What a season ticket takes off the new tickets' prices. */
+  /** The season ticket discount on the new tickets. */
   savingMinor?: number
-  /** For a reservation: what it costs afterwards. Nothing is paid now. */
+  /** For a reservation: its new total. Nothing is paid now. */
   reservedMinor?: number
 }

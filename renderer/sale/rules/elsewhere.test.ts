@@ -26,7 +26,10 @@ const offerOf = (type: string, more: Partial<TicketType> = {}): TicketOffer => (
   },
 })
 
-/** A zone in its own section, one string per row: `w` a free wheelchair place, `.` a free seat, `s` a sold one. */
+/**
+ * A zone in its own section, with one string per row: `w` is an available wheelchair place, `.` an available seat and `s`
+ * a sold one.
+ */
 function zone(type: string, at: number, ...rows: string[]) {
   const section = hallSection({
     sectionId: type,
@@ -61,7 +64,7 @@ const words = (found: ReturnType<typeof elsewhere>) =>
   found.map(({ ticketType, is, left, priceTypes }) => [ticketType, is, left, priceTypes.length])
 
 describe('elsewhere', () => {
-  it('names every zone that has a wheelchair place, and how many', () => {
+  it('lists every zone with a wheelchair place, and how many it has', () => {
     const choice = choiceOf(
       [zone('A', 0, '....'), zone('B', 5, 'w..w'), zone('C', 9, 'ww..ww'), zone('D', 13, '....')],
       ['A', 'B', 'C', 'D'].map(type => offerOf(type)),
@@ -72,7 +75,7 @@ describe('elsewhere', () => {
     ])
   })
 
-  it('offers a party the other zones and the places to stand, and as many seats as its own zone has', () => {
+  it('offers a party other zones, standing places, and the seats left in its own zone', () => {
     const choice = choiceOf(
       [zone('A', 0, 'ss..'), zone('B', 5, '.....'), floor],
       [offerOf('A'), offerOf('B'), offerOf('floor', { sells: { by: 'area', areaId: 'floor' } })],
@@ -84,17 +87,17 @@ describe('elsewhere', () => {
     ])
   })
 
-  it('offers only who comes late a seat elsewhere where nobody has room for all', () => {
+  it('offers seats elsewhere for just the remaining people if no zone fits everyone', () => {
     const choice = choiceOf([zone('A', 0, 'shhh'), zone('B', 5, 's..s')], [offerOf('A'), offerOf('B')])
     expect(words(elsewhere(choice, request(4), [own(1), own(2), own(3)]))).toEqual([['B', 'rest', 2, 1]])
   })
 
-  it('offers the largest number together where a party is larger than any zone', () => {
+  it('offers the most seats together if a party is too large for any zone', () => {
     const choice = choiceOf([zone('A', 0, 'ss'), zone('B', 5, '...')], [offerOf('A'), offerOf('B')])
     expect(words(elsewhere(choice, request(9), []))).toEqual([['B', 'fewer', 3, 3]])
   })
 
-  it('offers nothing that is not on sale or has no such price', () => {
+  it('skips ticket types that are not on sale or lack the price', () => {
     const choice = choiceOf(
       [zone('A', 0, 'ss'), zone('B', 5, '...'), zone('C', 9, '...')],
       [offerOf('A'), { ...offerOf('B'), whyNot: 'closed' }, offerOf('C', { prices: [child] })],
@@ -103,7 +106,7 @@ describe('elsewhere', () => {
   })
 })
 
-it('reads the wish for one type of ticket, and none from seats that were named', () => {
+it('derives a request for one ticket type, but not from specific seats', () => {
   const best = {
     pick: 'best' as const,
     eventId: 'event',

@@ -7,12 +7,12 @@ import type { PlaceId } from './places'
 import type { TicketRequest } from './requests'
 import { seatedParts } from './seat-parts'
 
-/** An alternative to a wish that cannot be met. */
+/** An alternative to a request that cannot be met. */
 export interface Elsewhere extends TicketRequest {
   ticketName: string
   /** How many such places there are. */
   left: number
-  /** `all`: the whole wish elsewhere. `rest`: the part that the basket lacks. `fewer`: fewer tickets. */
+  /** `all`: the whole request elsewhere. `rest`: only the tickets missing from the basket. `fewer`: fewer tickets. */
   is: 'all' | 'rest' | 'fewer'
 }
 
@@ -20,10 +20,10 @@ export interface Elsewhere extends TicketRequest {
 const mostOffered = 3
 
 /**
- * Finds alternatives to a wish: all of it, or else the missing part, in another zone; standing places; or fewer seats in
- * the same zone. Offers only ticket types that have the wish's price types.
- * @param own places that the basket already has, which count as the wish's first tickets
- * @param together offer only zones where everybody sits in one part of the venue
+ * Finds alternatives to a request: all of it, or else the missing part, in another zone; standing places; or fewer seats
+ * in the same zone. Offers only ticket types that have the requested price types.
+ * @param ownPlaces places already in the basket, which count as the request's first tickets
+ * @param together offer only zones where the whole party can sit in one part of the hall
  */
 export function elsewhere(
   { inventory, offers }: { inventory: PlannedInventory; offers: readonly TicketOffer[] },

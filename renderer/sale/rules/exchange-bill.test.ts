@@ -40,22 +40,22 @@ const order = (lines: TicketLine[], more: Partial<Order> = {}): Order => ({
 
 const taking = (...lines: TicketLine[]) => billOf({ lines, currency: 'EUR' }, [])
 
-describe('what an exchange costs', () => {
+describe('the cost of an exchange', () => {
   const [front, back] = [line(0, 40_00), line(1, 40_00)]
 
-  it('is the difference, either way', () => {
+  it('is the price difference, positive or negative', () => {
     const sold = order([front, back])
     expect(exchangeBill(taking(line(5, 52_00)), sold, [front]).totalMinor).toBe(12_00)
     expect(exchangeBill(taking(line(5, 25_00)), sold, [front]).totalMinor).toBe(-15_00)
     expect(exchangeBill(taking(line(5, 40_00)), sold, [front]).totalMinor).toBe(0)
   })
 
-  it('is nothing while nothing is chosen', () => {
+  it('is zero until new tickets are chosen', () => {
     const bill = exchangeBill(taking(), order([front]), [front])
     expect(bill).toMatchObject({ totalMinor: 0, currency: 'EUR', exchange: { givenMinor: 40_00 } })
   })
 
-  it('asks for the order’s fee of one ticket more, and gives that of one that is free now', () => {
+  it('charges the order’s fee for an extra ticket, and refunds it for a ticket that is now free', () => {
     const fees = [{ name: 'Counter fee', perTicketMinor: 1_50, amountMinor: 1_50 }]
     const sold = order([front], { fees, totalMinor: 41_50 })
     const more = exchangeBill(taking(line(5, 20_00), line(6, 20_00)), sold, [front])
@@ -64,16 +64,16 @@ describe('what an exchange costs', () => {
   })
 })
 
-describe('what the next seat is sold as', () => {
+describe('the price type of the next seat', () => {
   const given = [{ priceType: 'adult' }, { priceType: 'child' }, { priceType: 'adult' }]
 
-  it('is what came back and is not taken yet', () => {
+  it('is that of a returned ticket not yet replaced', () => {
     expect(stillWanted(given, [])).toEqual(['adult', 'child', 'adult'])
     expect(stillWanted(given, [{ priceType: 'adult', count: 1 }])).toEqual(['child', 'adult'])
     expect(stillWanted(given, [{ priceType: 'adult', count: 2 }])).toEqual(['child'])
   })
 
-  it('is nothing once as many are taken, of whatever kind', () => {
+  it('is unset once every returned ticket is replaced, by any price type', () => {
     expect(stillWanted(given, [{ priceType: 'senior', count: 3 }])).toEqual([])
     expect(stillWanted(given, [{ priceType: 'senior', count: 1 }])).toEqual(['child', 'adult'])
   })

@@ -5,7 +5,10 @@ import type { OrderRow } from '#shared/orders/find-orders'
 import { type GoodsLine, goodsLine } from '#shared/orders/order'
 import { basketText, formatMoney, named } from '../../ui/text'
 
-/** An article, a gift card or a donation. Only the page knows of it until the sale. A donation that is the change of typed cash has that cash. */
+/**
+ * A merchandise item, gift card or donation. It exists only in the page until the sale. For donated change,
+ * `changeOfMinor` is the cash that was typed.
+ */
 export const piece = goodsLine.extend({ currency, changeOfMinor: z.number().optional() })
 export type GoodsItem = z.infer<typeof piece>
 
@@ -26,22 +29,22 @@ export const goodsInWords = ({
     ? `${goodsName(line)} ${formatMoney(sumMinor, line.currency)}`
     : `${count} × ${goodsName(line)}`
 
-/** `2 articles`, `Donation`, or both. */
+/** `2 items`, `Donation`, or both. */
 export function goodsInShort(goods: readonly Pick<GoodsLine, 'kind'>[]): string {
   const others = goods.filter(({ kind }) => kind !== 'donation').length
   const { count, donation } = basketText.goods
   return [others > 0 && count(others), others < goods.length && donation].filter(Boolean).join(' + ')
 }
 
-/** What an order in a list has beside its tickets. */
+/** An order's non-ticket items, for display in a list. */
 export const extrasOf = ({ goods, donatedMinor, currency }: OrderRow): string[] => [
   ...(goods ? [basketText.goods.count(goods)] : []),
-  // An order with no article among its goods had a donation, which went back.
+  // If an order's goods include no merchandise, it had a donation that was refunded.
   ...(goods === 0 && !donatedMinor ? [basketText.goods.donation] : []),
   ...(donatedMinor ? [`${basketText.goods.donation} ${formatMoney(donatedMinor, currency)}`] : []),
 ]
 
-/** The pieces as the terminal takes them. */
+/** Converts the items to the terminal's request format. */
 export const wantedGoodsOf = (pieces: readonly GoodsItem[]): WantedPiece[] =>
   pieces.map(({ kind, articleId = '', code, priceMinor, isPreprinted }) =>
     kind === 'donation'

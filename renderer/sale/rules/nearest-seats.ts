@@ -5,18 +5,21 @@ import type { PlaceId } from './places'
 
 type SeatedEvent = Pick<PlannedInventory, 'event' | 'areas' | 'plan'>
 
-/** A free seat to offer instead of a taken seat. */
+/** An available seat to offer instead of a taken seat. */
 export interface NearSeat extends PlaceId {
   /** `F 10`. */
   label: string
 }
 
-/** The weight of distance across rows, relative to along a row: people would rather sit beside than behind. */
+/**
+ * The weight of distance across rows, relative to distance along a row. People would rather sit beside each other than
+ * behind.
+ */
 const rowWeight = 1.5
 
 /**
- * The `count` free seats nearest to a taken seat in its price zone, the nearest first. Wheelchair and companion places
- * are offered only to replace such places.
+ * The `count` available seats nearest to a taken seat in its price zone, nearest first. Wheelchair and companion places
+ * are offered only to replace places of those kinds.
  */
 export function nearestSeats(inventory: SeatedEvent, gone: PlaceId, count = 3): NearSeat[] {
   const { event, plan } = inventory

@@ -24,7 +24,7 @@ describe('noticeOf', () => {
     expect(notice.remedy).toMatchObject({ does: 'hold-again', lines: [heldSeat(10)] })
   })
 
-  it('offers a sold-out price for a place that is in the basket', () => {
+  it('offers to switch a place in the basket to the requested price when sold out', () => {
     const { eventId, ticketType, priceType } = heldSeat(10)
     const failure = new Refusal('SOLD_OUT', { areaName: 'Loft', left: 0 })
     const offersFor = (asked: string) =>
@@ -33,7 +33,7 @@ describe('noticeOf', () => {
     expect(offersFor(priceType)).toBeUndefined()
   })
 
-  it('offers a sold-out price first for a place whose price was not changed yet', () => {
+  it('offers that switch first for a place whose price has not been changed yet', () => {
     const { eventId, ticketType } = heldSeat(10)
     const { others } = noticeOf({
       failure: new Refusal('SOLD_OUT', { areaName: 'Loft', left: 0 }),
@@ -43,17 +43,17 @@ describe('noticeOf', () => {
     expect(others).toMatchObject([{ seat: { slot: 9 } }, { seat: { slot: 10 } }])
   })
 
-  it('offers nothing when the only seat asked for is taken', () => {
+  it('offers nothing when the only requested seat is taken', () => {
     const failure = new Refusal('SEAT_TAKEN', { taken: [taken] })
     expect(noticeOf({ failure, lines: [heldSeat(9)] }).remedy).toBeUndefined()
   })
 
-  it('offers to hold again what is still free after a hold ran out', () => {
+  it('offers to hold the seats that are still available after a hold expires', () => {
     const failure = new Refusal('HOLD_EXPIRED', { stillFree: [heldSeat(10)], gone: [taken] })
     expect(noticeOf({ failure, lines }).remedy).toMatchObject({ does: 'hold-again', lines: [heldSeat(10)] })
   })
 
-  it('says both prices, and sells at the new one with what was handed over, or the exact sum', () => {
+  it('shows both prices, and sells at the new one for the cash received or the exact total', () => {
     const failure = new Refusal('PRICE_CHANGED', {
       expectedMinor: 5_900,
       actualMinor: 6_100,
@@ -68,7 +68,7 @@ describe('noticeOf', () => {
     })
   })
 
-  it('tells what is not an everyday refusal in red', () => {
+  it('shows unexpected failures in red', () => {
     expect(noticeOf({ failure: new Disconnected(true), lines }).tone).toBe('danger')
     expect(noticeOf({ failure: new Refusal('STORAGE_FULL', {}), lines })).toMatchObject({
       tone: 'danger',
@@ -78,12 +78,12 @@ describe('noticeOf', () => {
 })
 
 describe('holdEndedNotice', () => {
-  it('blames the time only if it has run out', () => {
+  it('reports expiry only if the hold time has actually run out', () => {
     expect(holdEndedNotice(lines, false, 200, 'UTC').what).toContain('basket has expired')
     expect(holdEndedNotice(lines, false, 60_000, 'UTC').what).toContain('when a backup was restored')
   })
 
-  it('offers to hold again, but not what was cancelled', () => {
+  it('offers to hold again, unless the event was cancelled', () => {
     expect(holdEndedNotice(lines, false, 0, 'UTC').remedy).toMatchObject({ does: 'hold-again', lines })
     expect(holdEndedNotice(lines, true, 0, 'UTC').what).toMatch(
       /^Winter Suites, \w+ \d+ \w+ [\d:]+ was cancelled/,

@@ -52,17 +52,17 @@ export interface Notice {
   others?: readonly (Remedy & { label: string })[]
   /** How many requested wheelchair places were not available. The next hold warns if it has none. */
   lacking?: number
-  /** The notice only repeats what the basket says of a restricted view, so another warning may replace it. */
+  /** The notice only repeats the basket's restricted-view note, so another warning may replace it. */
   isView?: boolean
   /** The basket is not what the cashier asked for, so the next Enter does not sell it. */
   stopsEnter?: boolean
-  /** It says that selling is stopped, and so ends with the stop. */
+  /** The notice reports that selling is stopped, so it is cleared when selling resumes. */
   isOfStop?: boolean
   /** Nothing else can be offered, except house seats. */
   isSoldOut?: boolean
 }
 
-/** The notice for tickets that were asked for, and did not come into the basket. */
+/** The notice for requested tickets that could not be added to the basket. */
 export const notHeld = (notice: Pick<Notice, 'what' | 'next'> & Partial<Notice>): Notice => ({
   tone: 'warn',
   ...notice,
@@ -72,7 +72,7 @@ export const notHeld = (notice: Pick<Notice, 'what' | 'next'> & Partial<Notice>)
 /** A customer's state apart from the held places. */
 export type BasketExtras = Pick<TillState, 'picks' | 'goods' | 'vouchers' | 'buyer'>
 
-/** Everyday refusals of a sale. All other failures are shown in red. */
+/** Routine refusals of a sale. All other failures are shown in red. */
 const everyday: ReadonlySet<RefusalCode> = new Set([
   'SEAT_TAKEN',
   'SOLD_OUT',
@@ -89,13 +89,13 @@ const everyday: ReadonlySet<RefusalCode> = new Set([
 export interface Failed {
   failure: unknown
   lines: readonly TicketLine[]
-  /** For a payment: what the customer handed over. */
+  /** For a payment: the cash that the customer handed over. */
   tenderedMinor?: number
-  /** For a single taken seat: the nearest free seats, with the tickets to hold them as. */
+  /** For a single taken seat: the nearest available seats, with the ticket and price type to use for each. */
   nearest?: readonly (SeatChoice & { label: string })[]
   /** When too few places are left: the alternatives. */
   elsewhere?: readonly Elsewhere[]
-  /** When a standing place is sold out: the price that was asked for. */
+  /** When standing places are sold out: the requested price. */
   asked?: { eventId: string; ticketType: string; priceType?: string | undefined } | undefined
 }
 
@@ -143,7 +143,8 @@ export function noticeOf({
         )
         .map(line => [line.priceType, line]),
     )
-    // Such as a house seat, which came into the basket at the first price.
+    // Offer to switch a place already in the basket to this price, such as a house seat that was added at the first
+    // price.
     if (otherPrices.size > 0 && priceType && elsewhere.length === 0) {
       const others = [...otherPrices.values()].map(line => ({
         does: 'retype' as const,
@@ -176,7 +177,7 @@ export function noticeOf({
   return notice
 }
 
-/** Explains the refusal if the taken place is not the requested one, but its rival on the same spot. */
+/** Explains the refusal when the taken place is not the requested one but a rival place that shares its position. */
 function whyEnded([first]: readonly TakenPlace[]): string | undefined {
   const ended = first?.ends
   return ended && tillText.sameSpot(named(ended.placeLabel))
@@ -207,12 +208,12 @@ export function viewNotice(lines: readonly TicketLine[]): Notice | undefined {
   return what ? { tone: 'warn', what, next: tillText.tellCustomer, isView: true } : undefined
 }
 
-/** The seats that were just held are ordinary ones, though a wheelchair place was asked for before. */
+/** Warns that the seats just held are ordinary seats, although a wheelchair place was requested earlier. */
 export function ordinarySeatsNotice(lacking: number, elsewhere: readonly Elsewhere[]): Notice {
   return { tone: 'warn', ...tillText.ordinarySeats, others: elsewhereOffers(elsewhere), lacking }
 }
 
-/** A party sits in several parts of the venue. `together`: zones with one part that has room for all. */
+/** Warns that a party is split across several parts of the hall. `together` lists zones where it fits in one part. */
 export function partedNotice(count: number, patches: number, together: readonly Elsewhere[]): Notice {
   const { what, next, nowhere } = tillText.parted(count, patches)
   const others = elsewhereOffers(together.filter(({ is }) => is === 'all'))
@@ -257,7 +258,7 @@ function elsewhereOffers(elsewhere: readonly Elsewhere[]) {
   }))
 }
 
-/** The notice for a hold that ended by itself. `cancelled`: because its event was cancelled. */
+/** The notice for a hold that ended without the cashier releasing it. `cancelled` is set if its event was cancelled. */
 export function holdEndedNotice(
   lines: readonly TicketLine[],
   cancelled: boolean,
@@ -266,7 +267,7 @@ export function holdEndedNotice(
 ): Notice {
   if (cancelled && lines[0])
     return { tone: 'warn', ...tillText.cancelledMeanwhile(performanceName(lines[0], timeZone)) }
-  // The page hears of a deadline a little late.
+  // Allow for the page learning of a deadline slightly late.
   const what = leftMs > 5_000 ? tillText.endedEarly : tillText.holdEnded.what
   return withHoldAgain({ tone: 'warn', ...tillText.holdEnded, what }, lines)
 }
@@ -287,7 +288,7 @@ export function letGoNotice(all: readonly TicketLine[], besides: BasketExtras): 
   return { ...notice, remedy: { does: 'hold-again', lines, besides, label } }
 }
 
-/** Held again, the dates of a season ticket would be single tickets at their full price. */
+/** Excludes season tickets, because holding their dates again would turn them into full-price single tickets. */
 const singlesOf = (lines: readonly TicketLine[]) => lines.filter(line => !line.season)
 
 export function withHoldAgain(told: Notice, all: readonly TicketLine[]): Notice {

@@ -43,7 +43,7 @@ const ticket = (type: string, rank: number, more: Partial<TicketType> = {}): Tic
 })
 
 describe('offersOf', () => {
-  it('orders by rank and says why one cannot be sold', () => {
+  it('sorts by rank and gives the reason an offer cannot be sold', () => {
     const offers = offersOf(
       { event, ticketTypes: [ticket('b', 2, { state: 'closed' }), ticket('a', 1)] },
       before,
@@ -56,7 +56,7 @@ describe('offersOf', () => {
 })
 
 describe('offerForZone', () => {
-  it('prefers a type on sale, and else says which one is not', () => {
+  it('prefers a type on sale, and falls back to one that is not', () => {
     const closed = ticket('early', 1, { sells: { by: 'zones', zones: ['A'] }, state: 'closed' })
     const open = ticket('regular', 2, { sells: { by: 'zones', zones: ['A', 'B'] } })
     const offers = offersOf({ event, ticketTypes: [closed, open] }, before)
@@ -71,7 +71,7 @@ describe('chosenOffer', () => {
     { event, ticketTypes: [ticket('a', 1, { state: 'closed' }), ticket('b', 2)] },
     before,
   )
-  it('is the one named, or the first that is on sale', () => {
+  it('is the named offer, or the first on sale', () => {
     expect(chosenOffer(offers, 'a')?.type.type).toBe('a')
     expect(chosenOffer(offers, undefined)?.type.type).toBe('b')
     expect(chosenOffer(offers, 'gone')?.type.type).toBe('b')
@@ -81,12 +81,12 @@ describe('chosenOffer', () => {
 
 describe('priceKeys', () => {
   const student = { priceType: 'student', name: 'Student', priceMinor: 100 }
-  it('puts a price type on the same key for every ticket type of the venue', () => {
+  it('puts a price type on the same key for every ticket type of the event', () => {
     const types = [ticket('a', 1), ticket('b', 2, { prices: [student, ...ticket('b', 2).prices] })]
     const offers = offersOf({ event, ticketTypes: types }, before)
     expect(priceKeys(offers).map(key => key.priceType)).toEqual(['adult', 'child', 'student'])
   })
-  it('keeps them there when the venue has more than there are keys', () => {
+  it('keeps that mapping when there are more price types than keys', () => {
     const many = (type: string, rank: number) =>
       ticket(type, rank, {
         prices: Array.from({ length: 5 }, (_, n) => ({ priceType: `${type}${n}`, name: 'x', priceMinor: 1 })),
@@ -120,7 +120,7 @@ describe('placesOf', () => {
       holders: {},
     },
   ]
-  it('counts what is free of the area a type sells', () => {
+  it('counts the available places in the area a type sells', () => {
     expect(placesOf(ticket('f', 1, { sells: { by: 'area', areaId: 'floor' } }), areas)).toEqual({
       capacity: 5,
       left: 2,
@@ -131,7 +131,7 @@ describe('placesOf', () => {
 
 describe('the venue’s list of price types', () => {
   const listed = ['student', 'child', 'senior'].map(priceType => ({ priceType, name: priceType }))
-  it('keeps a key free for a price type that this event lacks, and puts those that it does not list last', () => {
+  it('leaves a key unused for a price type this event lacks, and puts unlisted types last', () => {
     expect(priceKeys(offersOf({ event, ticketTypes: [ticket('a', 1)] }, before), listed)).toEqual([
       { priceType: 'student', name: 'student', isSold: false },
       { priceType: 'child', name: 'Child', isSold: true },
@@ -141,12 +141,12 @@ describe('the venue’s list of price types', () => {
   })
 })
 
-it('gives a clicked seat the first price that one person alone can have', () => {
+it('gives a clicked seat the first price available to a single person', () => {
   const family = { priceType: 'family', name: 'Family', priceMinor: 100, party: 4 }
   expect(priceFor(ticket('a', 1, { prices: [family, ...ticket('a', 1).prices] })).priceType).toBe('adult')
 })
 
-it('knows a zone that is sold out beside one that is not', () => {
+it('distinguishes a sold-out zone from one with seats left', () => {
   const areas = Object.entries({ a: 'sss', b: 's.s' }).map(([zone, states], n) =>
     hallArea(hallSection({ sectionId: zone, rows: [3], at: [0, n * 100], zone }), states),
   )

@@ -4,13 +4,13 @@ import { isForOne } from '#shared/events/price-terms'
 import { countSlots, slotState } from '#shared/selling/occupancy'
 import type { PlannedInventory } from '../../stores/inventory'
 
-/** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
+/** A ticket type as currently offered at the counter. `whyNot` is the reason it cannot be sold. */
 export interface TicketOffer {
   type: TicketType
   whyNot: ReturnType<typeof whyNotOnSale>
 }
 
-/** The ticket types of a venue, in display order. */
+/** An event's ticket types, in display order. */
 export function offersOf(
   venue: Pick<Inventory, 'event' | 'ticketTypes'>,
   nowMs: number,
@@ -21,7 +21,7 @@ export function offersOf(
     .map(type => ({ type, whyNot: whyNotOnSale(venue.event, type, nowMs, timeZone) }))
 }
 
-/** The offer a seat of `zone` is sold as: the first one on sale for it, else the first that is not. */
+/** The offer for a seat in `zone`: the zone's first offer on sale, falling back to its first offer. */
 export function offerForZone(offers: readonly TicketOffer[], zone: string): TicketOffer | undefined {
   const selling = offers.filter(({ type }) => type.sells.by === 'zones' && type.sells.zones.includes(zone))
   return selling.find(offer => !offer.whyNot) ?? selling[0]
@@ -32,7 +32,7 @@ export function chosenOffer(offers: readonly TicketOffer[], type: string | undef
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
 
-/** The offer that a new customer begins with: the first on sale that has a free place. */
+/** The default offer for a new customer: the first on sale with a place available. */
 export function usualOffer(
   inventory: Pick<PlannedInventory, 'areas' | 'plan'>,
   offers: readonly TicketOffer[],
@@ -43,17 +43,17 @@ export function usualOffer(
   )
 }
 
-/** The function keys a keyboard has for prices. */
+/** The number of function keys used for prices. */
 export const priceKeyCount = 8
 
-/** A price type in its place among the keys. `isSold`: some ticket type of the event has it. */
+/** A price type at its position among the keys. `isSold` is true if any of the event's ticket types has it. */
 export interface PriceKey extends Pick<Price, 'priceType' | 'name'> {
   isSold: boolean
 }
 
 /**
- * The price types in key order: F1 to F8, then those shown in a list. The venue's list gives the order, so that a price
- * type has the same key in every zone and every event. Price types that the list lacks follow it.
+ * The price types in key order: F1 to F8, then those shown in a list. The order comes from the venue's list, so that a
+ * price type has the same key in every zone and every event. Unlisted price types come last.
  */
 export function priceKeys(offers: readonly TicketOffer[], listed: Inventory['priceTypes'] = []): PriceKey[] {
   const keys = new Map(listed.map(({ priceType, name }) => [priceType, { priceType, name, isSold: false }]))
@@ -67,7 +67,7 @@ export function priceKeys(offers: readonly TicketOffer[], listed: Inventory['pri
 export const keysBeyond = (keys: readonly PriceKey[]): PriceKey[] =>
   keys.slice(priceKeyCount).filter(key => key.isSold)
 
-/** The price of `type` for `priceType`. Falls back to the first price that one person alone can have. */
+/** The price of `type` for `priceType`. Falls back to the first price available to a single person. */
 export function priceFor({ type, prices }: TicketType, priceType?: string): Price {
   const price = prices.find(price => price.priceType === priceType) ?? prices.find(isForOne) ?? prices[0]
   if (!price) throw new Error(`The ticket type ${type} has no price`)
@@ -84,7 +84,7 @@ export function placesOf(
   return found && { capacity: placeCount(found.area), left: countSlots(found.states, slotState.free) }
 }
 
-/** Whether any place that a ticket type sells is free. */
+/** Whether a ticket type has any place available. */
 export function hasFreePlace(
   { areas, plan }: Pick<PlannedInventory, 'areas' | 'plan'>,
   type: TicketType,

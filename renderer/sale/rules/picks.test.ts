@@ -5,7 +5,7 @@ import { mostAtOnce, pickedCount, repriced, wantedOf, withoutPick, withPick } fr
 const child = { priceType: 'child', priceName: 'Child', priceMinor: 1_400 }
 
 describe('withPick', () => {
-  it('counts up what is there already, and keeps the order of what was added', () => {
+  it('increments an existing pick, and keeps the order in which picks were added', () => {
     const picks = withPick(withPick(withPick([], picked(1)), picked(1, child)), picked(1))
     expect(picks.map(({ priceType, count }) => [priceType, count])).toEqual([
       ['adult', 2],
@@ -13,14 +13,14 @@ describe('withPick', () => {
     ])
   })
 
-  it('stops at what one sale takes', () => {
+  it('stops at the limit for one sale', () => {
     expect(pickedCount(withPick([picked(90)], picked(20, child)))).toBe(mostAtOnce)
     expect(withPick([picked(mostAtOnce)], picked(1, child))).toEqual([picked(mostAtOnce)])
   })
 })
 
 describe('withoutPick', () => {
-  it('removes one, and the line with the last one', () => {
+  it('removes one ticket, and removes the line with the last ticket', () => {
     expect(withoutPick([picked(2)], picked(1))).toEqual([picked(1)])
     expect(withoutPick([picked(1), picked(1, child)], picked(1))).toEqual([picked(1, child)])
     expect(withoutPick([picked(2)], picked(1, child))).toEqual([picked(2)])
@@ -28,7 +28,7 @@ describe('withoutPick', () => {
 })
 
 describe('repriced', () => {
-  it('takes the prices of today for the event they belong to', () => {
+  it('applies the current prices only to the event they belong to', () => {
     const type = {
       eventId: 'suites',
       type: 'floor',
@@ -46,7 +46,7 @@ describe('repriced', () => {
 })
 
 describe('wantedOf', () => {
-  it('asks for any places of the type', () => {
+  it('requests any places of the ticket type', () => {
     expect(wantedOf([picked(3)])).toEqual([
       { pick: 'any', eventId: 'suites', ticketType: 'floor', priceType: 'adult', count: 3 },
     ])

@@ -6,8 +6,8 @@ import { termsOf, withPartyShares } from '#shared/events/price-terms'
 import type { PlaceSelection } from '#shared/selling/contract'
 
 /**
- * Places of general admission that are chosen but not held; payment sells them in one step. The price is the one quoted
- * to the customer. The terminal refuses the sale if the price has changed.
+ * General admission places that are chosen but not held; payment sells them in one step. The price is the one quoted to
+ * the customer. The terminal refuses the sale if the price has changed.
  */
 export const picked = z.object({
   eventId: id,
@@ -20,7 +20,7 @@ export const picked = z.object({
   ticketName: z.string(),
   priceType: id,
   priceName: z.string(),
-  /** For a party's price: the whole sum. */
+  /** For a party price, the price of the whole party. */
   priceMinor: amountMinor,
   party: price.shape.party,
   fromCount: price.shape.fromCount,
@@ -29,7 +29,7 @@ export const picked = z.object({
 })
 export type PickedTickets = z.infer<typeof picked>
 
-/** The most tickets that one transaction sells without holding them first. */
+/** The maximum number of tickets that one transaction can sell without holding them first. */
 export const mostAtOnce = 100
 
 /** Builds a pick for an event's ticket type at one of its prices. */
@@ -66,7 +66,7 @@ export function ticketsOf({ count, ...kind }: PickedTickets): Omit<PickedTickets
 
 type TicketKind = { eventId: string; ticketType: string; priceType: string }
 
-/** Whether both are tickets of one event, type and price type. */
+/** Whether two tickets have the same event, ticket type and price type. */
 export function sameKind(a: TicketKind, b: TicketKind): boolean {
   return a.eventId === b.eventId && a.ticketType === b.ticketType && a.priceType === b.priceType
 }
@@ -84,7 +84,7 @@ export function withPick(picks: readonly PickedTickets[], more: PickedTickets): 
   return picks.map(pick => (pick === known ? { ...pick, count: pick.count + count } : pick))
 }
 
-/** `picks` with `count` of a kind taken away, but no less than a whole party. */
+/** Removes `count` tickets of one kind from `picks`, or at least one whole party. */
 export function withoutPick(picks: readonly PickedTickets[], kind: TicketKind, count = 1): PickedTickets[] {
   return picks.flatMap(pick => {
     if (!sameKind(pick, kind)) return [pick]
@@ -93,13 +93,13 @@ export function withoutPick(picks: readonly PickedTickets[], kind: TicketKind, c
   })
 }
 
-/** A ticket's price in `types`; undefined if they lack it, as for another event. */
+/** A ticket's price in `types`; undefined if it is not there, e.g. because it is for another event. */
 export function listedPrice(kind: TicketKind, types: readonly TicketType[]): Price | undefined {
   const type = types.find(({ eventId, type }) => eventId === kind.eventId && type === kind.ticketType)
   return type?.prices.find(({ priceType }) => priceType === kind.priceType)
 }
 
-/** `picks` at the prices `types` have now. Events other than that of `types` keep theirs. */
+/** Updates `picks` to the current prices in `types`. Picks for other events are unchanged. */
 export function repriced(picks: readonly PickedTickets[], types: readonly TicketType[]): PickedTickets[] {
   return picks.map(pick => {
     const { priceMinor, party, fromCount } = listedPrice(pick, types) ?? pick

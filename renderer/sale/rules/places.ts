@@ -5,7 +5,7 @@ import { place } from '#shared/orders/order'
 export const placeId = z.object(place.shape)
 export type PlaceId = z.infer<typeof placeId>
 
-/** The place of a ticket, without the ticket. */
+/** Extracts just the place from a ticket. */
 export function placeOf({ eventId, areaId, slot }: PlaceId): PlaceId {
   return { eventId, areaId, slot }
 }

@@ -1,13 +1,13 @@
 import type { PlaceSelection } from '#shared/selling/contract'
 
-/** Tickets of one type that go together: the price of each, and how many of them are for wheelchair places. */
+/** A group of tickets of one type: the price type of each, and how many are for wheelchair places. */
 export interface TicketRequest {
   ticketType: string
   priceTypes: readonly string[]
   accessible: number
 }
 
-/** Derives the wish from a hold request; undefined if the request names seats or mixes ticket types. */
+/** Derives the ticket request from a hold request; undefined if the hold names specific seats or mixes ticket types. */
 export function requestOf(wanted: readonly PlaceSelection[]): (TicketRequest & { eventId: string }) | undefined {
   const [first] = wanted
   if (!first || first.pick === 'slot') return undefined

@@ -8,17 +8,17 @@ it('names a row once with its seats', () => {
   ])
 })
 
-it('leaves what is no numbered seat as it is', () => {
+it('leaves labels that are not numbered seats unchanged', () => {
   expect(rowsOf(['Floor'])).toEqual([{ row: 'Floor', seats: [] }])
 })
 
-it('names three seats or more side by side by the first and the last of them', () => {
+it('writes three or more adjacent seats as a range', () => {
   expect(inRuns(['11', '12', '13', '16'])).toBe('11–13, 16')
   expect(inRuns(['3', '4'])).toBe('3, 4')
   expect(inRuns(['5', '3', 'A', 'B'])).toBe('5, 3, A, B')
 })
 
-it('names a party’s seats in their order, and a long run whole', () => {
+it('sorts a party’s seats, and does not truncate a long run', () => {
   const places = [13, 14, 12, 9, 10, 11, 15].map(n => ({
     areaName: 'Stalls',
     placeLabel: `Row M, seat ${n}`,

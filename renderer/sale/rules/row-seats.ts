@@ -7,7 +7,7 @@ export interface RowSeats {
   seats: string[]
 }
 
-/** `Row M, seat 3` and `Row M, seat 4` as one row with two seats, in the order in which they come. */
+/** Groups labels by row, preserving their order. `Row M, seat 3` and `Row M, seat 4` become one row with two seats. */
 export function rowsOf(placeLabels: readonly string[]): RowSeats[] {
   const rows = new Map<string, RowSeats>()
   for (const label of placeLabels) {
@@ -30,7 +30,7 @@ export function inRuns(seats: readonly string[]): string {
   return runs.map(run => (run.length > 2 ? `${run[0]}–${run.at(-1)}` : run.join(', '))).join(', ')
 }
 
-/** `Row F, seats 9–11 and 3 more`, from the labels of the first places and the number of all. */
+/** `Row F, seats 9–11 and 3 more`, from the first few place labels and the total count. */
 export function placesInWords(placeLabels: readonly string[], all: number): string {
   const rows = rowsOf(placeLabels).map(({ row, seats }) =>
     seats.length === 0 ? named(row) : placeText.inRow(row, inRuns(seats), seats.length),
@@ -40,13 +40,13 @@ export function placesInWords(placeLabels: readonly string[], all: number): stri
     : rows.join('; ')
 }
 
-/** `Stalls left, Row K, seats 1, 2; Floor`, since two sections may have the same row. */
+/** `Stalls left, Row K, seats 1, 2; Floor`. Includes the section, since two sections may use the same row label. */
 export function placesBySection(
   places: readonly { areaName: string; placeLabel: string }[],
   most = places.length,
 ): string {
   const sorted = places.toSorted((one, other) => byLabel(one.placeLabel, other.placeLabel))
-  // A long run is said in no more words than its beginning.
+  // Use the full list if it is no longer than the truncated one, as happens with a long run.
   const [all, some] = [sectionsInWords(sorted, sorted.length), sectionsInWords(sorted, most)]
   return all.length <= some.length ? all : some
 }

@@ -6,9 +6,9 @@ import type { PlannedInventory } from '../../stores/inventory'
 import type { PlaceId } from './places'
 
 /**
- * The seated parts of a venue, as input for the best-seats rule.
- * @param own places that count as free, because this customer holds them
- * @param unwanted places that count as taken, whatever their state
+ * An event's seated areas, as input for the best-seats rule.
+ * @param ownPlaces places treated as available, because this customer holds them
+ * @param unwanted places treated as taken, whatever their state
  */
 export function seatedParts(
   { event, areas, stages, plan }: PlannedInventory,

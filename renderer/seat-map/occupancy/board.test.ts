@@ -30,13 +30,13 @@ function boardOf(...views: readonly OccupancyView[]) {
   return board
 }
 
-describe('what a seat looks like', () => {
-  it('shows who has a place', () => {
+describe('seat appearance', () => {
+  it('reflects the state of each place', () => {
     const { free, other, gone, blocked } = look
     expect([...boardOf(view()).looks]).toEqual([free, other, gone, gone, blocked, free, free, free])
   })
 
-  it('shows ours, asked and unknown above what the venue says', () => {
+  it('overlays ours, asked and unknown on the inventory’s state', () => {
     const { looks } = boardOf(
       view({
         ours: [{ areaId: 'stalls', slot: 1 }],
@@ -47,19 +47,19 @@ describe('what a seat looks like', () => {
     expect([looks[1], looks[0], looks[7]]).toEqual([look.ours, look.asked, look.unknown])
   })
 
-  it('takes a zone without a ticket on sale out of choice', () => {
+  it('makes a zone unselectable if it has no ticket on sale', () => {
     const { looks } = boardOf(view({ zonesOnSale: new Set(['A']) }))
     expect(looks[0]).toBe(look.free)
     expect([...looks.slice(5)]).toEqual([look.notOnSale, look.notOnSale, look.notOnSale])
   })
 
-  it('shows places it was told nothing about as gone', () => {
+  it('shows places without data as gone', () => {
     expect([...boardOf(view({ areas: [] })).looks]).toEqual(Array(8).fill(look.gone))
   })
 })
 
-describe('what changed', () => {
-  it('names what has to be drawn again, once', () => {
+describe('change tracking', () => {
+  it('lists each seat to redraw once', () => {
     const board = boardOf(view())
     board.takeChanged()
     board.update(view({ areas: [hallArea(stalls, 'hhsrb'), hallArea(balcony, '..s')] }))
@@ -68,14 +68,14 @@ describe('what changed', () => {
     expect(board.takeChanged()).toEqual([])
   })
 
-  it('gives a seat back its state in the venue when nobody marks it any more', () => {
+  it('restores a seat’s inventory state when its overlay is removed', () => {
     const board = boardOf(view({ ours: [{ areaId: 'stalls', slot: 0 }] }), view())
     expect(board.looks[0]).toBe(look.free)
   })
 })
 
-describe('who follows a board', () => {
-  it('is told of every change, until it has heard enough', () => {
+describe('a board’s listener', () => {
+  it('is called on every change until it unsubscribes', () => {
     const board = boardOf(view())
     let told = 0
     const stop = board.onChange(() => told++)
@@ -86,7 +86,7 @@ describe('who follows a board', () => {
     expect(told).toBe(2)
   })
 
-  it('can tell whether seats stand as before, also when only the till that holds one is another', () => {
+  it('can detect changed seats, even if only the holding till differs', () => {
     const heldBy = (till: string) =>
       view({ areas: [{ ...hallArea(stalls, '.hsrb'), holders: { 1: till } }, hallArea(balcony, '...')] })
     const board = boardOf(heldBy('T02'))
@@ -98,8 +98,8 @@ describe('who follows a board', () => {
   })
 })
 
-describe('what is picked', () => {
-  it('is drawn again when it comes and when it goes, and changes nothing else', () => {
+describe('a picked seat', () => {
+  it('is redrawn when picked and unpicked, and changes nothing else', () => {
     const board = boardOf(view())
     board.takeChanged()
     board.pick(new Set([0, 5]))
@@ -109,7 +109,7 @@ describe('what is picked', () => {
   })
 })
 
-describe('what is left', () => {
+describe('availability', () => {
   it('is counted by zone and by area', () => {
     const board = boardOf(view({ ours: [{ areaId: 'balcony', slot: 0 }] }))
     expect(board.zones).toEqual([
@@ -119,7 +119,7 @@ describe('what is left', () => {
     expect(board.areas).toEqual(board.zones)
   })
 
-  it('is the same after any changes as when it is counted anew', () => {
+  it('matches a full recount after any changes', () => {
     const states = fc.string({ unit: fc.constantFrom('.', 'h', 's', 'r', 'b'), minLength: 5, maxLength: 5 })
     const places = fc.array(fc.record({ areaId: fc.constant('stalls'), slot: fc.nat(4) }), { maxLength: 3 })
     const zones = fc.subarray(['A', 'B']).map(zones => new Set(zones))

@@ -9,17 +9,17 @@ interface ZoneAvailability {
 }
 
 /**
- * The current look of every seat in a venue. An update's cost depends on the size of the change, not of the venue.
- * Listeners are called after every change; the painter fetches the seats that changed since it last asked.
+ * The current appearance of every seat on a plan. The cost of an update depends on the size of the change, not of the
+ * plan. Listeners are called after every change; the painter fetches the seats that changed since its last call.
  */
 export interface Board {
   readonly plan: SeatPlan
   /** By seat index; see `look`. */
   readonly looks: Uint8Array
-  /** How many seats there are and how many of them can be taken, by zone index and by area index. */
+  /** The total and available seat counts, by zone index and by area index. */
   readonly zones: readonly Readonly<ZoneAvailability>[]
   readonly areas: readonly Readonly<ZoneAvailability>[]
-  /** Who has the slots of each area, by area index; undefined for an area without data. */
+  /** Each area's slot states and holders, by area index; undefined for an area without data. */
   readonly views: readonly (AreaView | undefined)[]
   /** Seats in the selection being made. They are drawn as if already requested. */
   readonly picked: ReadonlySet<number>
@@ -27,7 +27,7 @@ export interface Board {
   readonly holdRules: HoldRules
   pick(seats: ReadonlySet<number>): void
   update(view: OccupancyView): void
-  /** The seats that look different since this was last called. */
+  /** The seats whose appearance has changed since the last call. */
   takeChanged(): number[]
   /** Calls `listener` after every change. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void
@@ -55,7 +55,7 @@ const pieceLength = 512
 
 export function createBoard(plan: SeatPlan): Board {
   const looks = new Uint8Array(plan.count).fill(look.gone)
-  /** The looks from the venue's feed alone, without the seats that this page holds, requests or awaits. */
+  /** The looks from the inventory feed alone, without the seats that this page holds, has requested or is waiting for. */
   const venue = new Uint8Array(plan.count).fill(look.gone)
   const views: (AreaView | undefined)[] = plan.areas.map(() => undefined)
   const zones = plan.zones.map(() => ({ capacity: 0, left: 0 }))
@@ -76,7 +76,7 @@ export function createBoard(plan: SeatPlan): Board {
   function placesOf(index: number): ZoneAvailability[] {
     const zone = zones[plan.zone[index] ?? -1]
     const area = areas[areaOfRow[plan.row[index] ?? -1] ?? -1]
-    // A wheelchair place that stands instead of other seats adds nothing to them.
+    // A wheelchair place that replaces other seats is not counted in addition to them.
     return zone && area && !marksOf(plan, index).insteadOf ? [zone, area] : []
   }
 
@@ -96,7 +96,7 @@ export function createBoard(plan: SeatPlan): Board {
     if (!marks.has(index)) show(index, venue[index] ?? look.gone)
   }
 
-  /** A block that changes its kind keeps its look, and gets another letter. */
+  /** When a block changes kind, its look stays the same but its letter changes. */
   function noteNewKinds(slots: Int32Array, before: AreaView['blocks'], now: AreaView['blocks']) {
     if (before === now) return
     for (const slot in before) {
@@ -122,7 +122,7 @@ export function createBoard(plan: SeatPlan): Board {
     }
   }
 
-  /** An area that is the same object is unchanged, so it is skipped in constant time. */
+  /** An area with the same object identity is unchanged, so it is skipped in constant time. */
   function setAreas(now: readonly AreaView[], isAnew: boolean) {
     let told = 0
     for (const view of now) {
@@ -186,7 +186,7 @@ export function createBoard(plan: SeatPlan): Board {
   }
 }
 
-/** The looks that override those from the venue's feed. Later layers win. */
+/** The looks that override those from the inventory feed. Later layers win. */
 function overridesOf(
   plan: SeatPlan,
   { overdue = [], returning = [], ours, asked, unknown }: OccupancyView,

@@ -8,7 +8,7 @@ import { litBy } from './filter'
 import { type SeatAppearance, look } from './looks'
 import { paintSections, type SectionsShown } from './paint-sections'
 
-/** Half of a seat's width by its look, in pitches. */
+/** Half a seat's width for each look, in pitches. */
 const halfOf: Record<SeatAppearance, number> = {
   [look.free]: 0.38,
   [look.notOnSale]: 0.36,
@@ -28,18 +28,18 @@ const drawingOrder: readonly SeatAppearance[] = [
 ]
 /** Each look's index in `drawingOrder`. */
 const placeInOrder = Uint8Array.from(drawingOrder, (_, index) => drawingOrder.indexOf(index as SeatAppearance))
-/** From this pitch on (CSS pixels), free seats show their numbers too. */
+/** At this pitch (CSS pixels) and above, available seats also show their numbers. */
 const numbersFromPitch = 24
 /** Below this pitch a number would cover the colour of a seat in the basket. */
 const ownNumbersFromPitch = 10
-/** A wheelchair place carries a circle. */
+/** Wheelchair places are marked with a circle. */
 const wheelchair = seatKinds.indexOf('wheelchair')
 const companion = seatKinds.indexOf('companion')
 const restrictedView = seatKinds.indexOf('restricted-view')
 /** The opacity of seats that the legend's filter does not highlight. */
 const dimmed = 0.22
 
-/** Draws a board's seats by state. When seats are too small, draws sections with their count of free seats. */
+/** Draws a board's seats by state. When seats are too small, draws sections with their number of available seats. */
 export function drawingOf(shown: SectionsShown): SeatDrawing {
   const { board, zoneColours, filter } = shown
   const { plan, looks } = board
@@ -67,7 +67,7 @@ export function drawingOf(shown: SectionsShown): SeatDrawing {
   }
 }
 
-/** Blocked seats have the colour and the letter of their kind. Without a kind, or room for the letter, they have a cross. */
+/** Blocked seats show their kind's colour and letter. They show a cross if they have no kind or the letter does not fit. */
 function drawHolds(ctx: CanvasContext, scene: Scene, board: Board, seats: readonly number[]) {
   const rules = seats.map(index => ruleOf(board.holdRules, blockOf(board, index) ?? { kind: 'other' }))
   for (const rule of new Set(rules)) {

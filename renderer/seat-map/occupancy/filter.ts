@@ -41,7 +41,7 @@ const looksOfEntry: Partial<Record<LegendEntry, readonly number[]>> = {
   gone: [look.gone],
 }
 
-/** Returns a test for the seats that are not dimmed. */
+/** Returns a predicate for the seats that are not dimmed. */
 export function litBy(
   filter: MapFilter | undefined,
   plan: SeatPlan,

@@ -14,18 +14,18 @@ import { programme } from './programme'
 import { sales } from './sales'
 import { publicData } from './told'
 
-/** One request of a program whose key is known. */
+/** A request from an API client with a valid key. */
 export interface ApiClientContext {
   key: ApiKey
   secret: string
   idempotencyKey: string | undefined
-  /** What the router has found out about the request. A call that is `carried-out` has its own audit record. */
+  /** Details that the router records about the request. A `carried-out` call has its own audit record. */
   noted: { operation?: string; as?: 'carried-out' | 'repeated' }
 }
 
 const idempotencyKeyAtMost = 200
 
-/** Everything that a program may ask, implemented by the services that serve the pages. */
+/** All API operations, implemented by the same services that serve the pages. */
 export function createApiRouter(services: Services, api: Api, log: Log): AnyRouter {
   const methods = {
     ...programme(services, api),
@@ -34,7 +34,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
     ...entries(services, api),
   }
 
-  /** The loop over the contract cannot be typed name by name. */
+  /** The loop over the contract cannot be typed for each operation individually. */
   const answerTo = async ({ servedBy }: ApiOperation, input: unknown, key: ApiKey, attempt?: ApiAttempt) => {
     try {
       const { eventId } = (input ?? {}) as { eventId?: string }
@@ -62,7 +62,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
     return answer
   }
 
-  /** The key's task is checked before the input, as a page's role is. */
+  /** The key's task is checked before the input is validated, just like a page's role. */
   const guarded = (operation: ApiOperation) =>
     implement(apiContract)
       .$context<ApiClientContext>()
@@ -89,7 +89,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
   return Object.fromEntries(routes)
 }
 
-/** An answer or a refusal is final. After a failure of the cluster or the till, the call stays open. */
+/** A response or a refusal is final. After a cluster or till failure, the call remains pending. */
 async function outcomeOf({ procedure }: ApiOperation, answering: Promise<unknown>): Promise<ApiCallOutcome> {
   try {
     return { answer: (procedure['~orpc'].outputSchema as z.ZodType).parse(await answering) }

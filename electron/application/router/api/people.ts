@@ -15,7 +15,7 @@ export const people: ApiHandlers<typeof peopleOperations> = (
   { accounts, customers, notifications },
   { sessions },
 ) => {
-  /** @throws Refusal `NOT_FOUND` for a member of staff, and for somebody who was erased */
+  /** @throws Refusal `NOT_FOUND` for a member of staff or an erased customer */
   const usernameOf = async (customerId: string) => (await customers.profile(customerId)).username
   const admit =
     (key: ApiKey) =>

@@ -28,7 +28,7 @@ export const sales: ApiHandlers<typeof salesOperations> = (
     orders: await Promise.all(rows.map(shownTo(key))),
   })
 
-  /** Which orders the customer of a session has bought, and which of those they may see. */
+  /** Returns checks for which orders the session's customer has bought, and which of those they may see. */
   async function customerOf(key: ApiKey, session: string) {
     const username = await sessions.whose(key, session)
     const usernames = await customers.usernamesOf(username)
@@ -36,7 +36,7 @@ export const sales: ApiHandlers<typeof salesOperations> = (
     return { hasBought, sees: await accounts.sightOf(username) }
   }
 
-  /** @throws Refusal `NOT_FOUND`, also for an order that is neither this key's nor that of its session's customer */
+  /** @throws Refusal `NOT_FOUND` if the order does not exist, or belongs to neither this key nor the session's customer */
   async function own(key: ApiKey, { orderId, session }: ApiInput<'getOrder'>): Promise<Order> {
     const isCustomers = async (order: Order) => {
       if (session === undefined) return false
@@ -48,16 +48,17 @@ export const sales: ApiHandlers<typeof salesOperations> = (
   const steps = async (which: ApiInput<'getOrder'>, call: ApiCall) =>
     stepsOn(await unattended(), call, await own(call.key, which))
 
-  /** The latest orders of the whole venue stand at the ends of the tills' trails, so they need no index. */
+  /** The venue's latest orders are at the ends of the tills' audit trails, so they need no index. */
   async function latest(after: string | undefined) {
     if (after) readPosition(after, /^[\w.-]+=\d+( [\w.-]+=\d+)*$/)
     const { rows, next } = await orders.find({ of: { by: 'recent', at: 'all' }, after: after || undefined })
     return { orders: await Promise.all(rows.map(({ orderId }) => readOrder(connection, orderId))), next }
   }
 
-  /** @throws Refusal `NOT_FOUND` for somebody who is no customer, or was erased */
+  /** @throws Refusal `NOT_FOUND` for a user who is not a customer or has been erased */
   async function buyerOf(key: ApiKey, { guest, language, session, customerId }: NewOrder) {
-    // A shop knows its call's id, and must not be able to ask whether a customer was made under it.
+    // Use a fresh id. A shop knows its call's id, and must not be able to use it to find out whether a customer was
+    // created.
     if (guest) return customers.forGuest(actorOf(key), { ...guest, language, username: newId() })
     const username = session === undefined ? customerId : await sessions.whose(key, session)
     return username && (await customers.profile(username)).username

@@ -4,12 +4,12 @@ import type { ApiAttempt } from '../../../services/api/calls'
 import type { Api } from '../../../services/api/service'
 import type { Services } from '../../capabilities'
 
-/** Who calls. Only a writing call has an `Attempt`'s fields. */
+/** The caller. Only write calls have the `Attempt` fields. */
 export interface ApiCall extends ApiAttempt {
   key: ApiKey
 }
 
-/** Says what serves these operations. The compiler asks for a method for each. */
+/** Declares the handlers for these operations. The compiler requires a method for each one. */
 export type ApiHandlers<Operations> = (
   services: Services,
   api: Api,

@@ -4,7 +4,7 @@ import { coded } from '#shared/languages/coded'
 import { toOrpc } from '../base'
 import { told } from './told'
 
-it('gives a program the English of a message, and not its code', () => {
+it('gives an API client the English text of a message rather than its code', () => {
   const refusal = new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneBasket(), limit: 50 })
   expect(told(toOrpc(refusal)).body).toEqual({
     code: 'LIMIT_EXCEEDED',

@@ -7,10 +7,10 @@ import { refusalText } from '#shared/languages/en/refusals/index'
 import type { Sentence } from '#shared/languages/sentence'
 import { isCoded } from '#shared/languages/wording'
 
-/** What a refusal says for the staff alone: who has a place or an address, and at which till. */
+/** Refusal fields that only staff may see: who has a place or an address, and at which till. */
 const forStaff = new Set(['sellerName', 'byName', 'usedBy', 'email', 'terminalId'])
 
-/** A refusal's data as a program may see it, and as it may be stored. Its messages are English text. */
+/** A refusal's data in the form that API clients may see and that may be stored. Messages are converted to English text. */
 export const publicData = (data: unknown): Record<string, unknown> =>
   JSON.parse(
     JSON.stringify(data ?? {}, function (this: { state?: string }, name, value: unknown) {
@@ -27,7 +27,7 @@ const holdAgain = {
   next: 'Unless it became an order, create a new hold or refund what you have charged.',
 }
 
-/** Where the counter's sentence is about its screen, or names people. */
+/** Overrides for counter messages that refer to the screen or name people. */
 const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partial<Sentence> } = {
   SEAT_TAKEN: ({ taken }) => ({
     what: `Not available: ${taken.map(({ placeLabel }) => placeLabel).join('; ') || 'the requested seats'}.`,
@@ -84,7 +84,7 @@ type ApiErrorTexts = Partial<Record<string, (data: never) => Partial<Sentence>>>
 const own: Partial<Record<string, Sentence>> = apiErrors
 const ofSituation: Partial<Record<string, Sentence>> = situations
 
-/** What a program is told of an error that the router has thrown. A bug says nothing of itself. */
+/** Converts a router error into the response for an API client. No details of a bug are exposed. */
 export function told(error: unknown): { status: number; body: ErrorBody } {
   const { code = '', status = 500, data = {} } = error instanceof ORPCError ? error : {}
   const usual = (refusalText as ApiErrorTexts)[code]
@@ -92,7 +92,7 @@ export function told(error: unknown): { status: number; body: ErrorBody } {
   const details = publicData(data)
   const instead =
     ofSituation[String(details.situation)] ?? own[code] ?? (forPrograms as ApiErrorTexts)[code]?.(details as never)
-  // The counter's sentence may need data that was taken out.
+  // The counter's message may need data that has been removed.
   const { what = '', next = '' } =
     instead?.what && instead.next ? instead : { ...usual?.(details as never), ...instead }
   return { status, body: { code, message: what, next, details } }

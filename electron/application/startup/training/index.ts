@@ -5,18 +5,21 @@ import type { AppOptions } from '../options'
 import { removeTraining } from './remove'
 import type { OpenPractice } from './start-practice'
 
-/** How long a training waits without any window: long enough for a reload, or for a line that broke. */
+/** How long a training session survives with no window. Long enough for a reload or a dropped connection. */
 const unattendedMs = 60_000
 
-/** This till's training: at most one copy of the venue, started on first use and deleted after its last window. */
+/**
+ * This till's training mode. It runs at most one copy of the venue, which is started on first use and deleted when its
+ * last window closes.
+ */
 export function createTraining(options: AppOptions): Training & { close(): Promise<void> } {
   const { log } = options
   const folder = join(options.dataDir, 'training')
   const closing = new AbortController()
   let practice: OpenPractice | undefined
-  /** The username at each connected window. */
+  /** The username for each connected window. */
   const windows = new Map<AbortSignal, string>()
-  /** Users whose window is on its way in, or reloads. */
+  /** Users whose window is still connecting or is reloading. */
   const awaited = new Set<string>()
   let timer: NodeJS.Timeout | undefined
   let last: Promise<unknown> = Promise.resolve()

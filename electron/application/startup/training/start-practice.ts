@@ -22,14 +22,14 @@ import type { AppOptions } from '../options'
 
 export interface OpenPractice extends Practice {
   readonly id: string
-  /** Makes a member of the real staff known in the copy. */
+  /** Adds a real staff member to the copy. */
   admit(username: string): Promise<void>
   close(): Promise<void>
 }
 
 /**
- * Starts a second terminal in `dataDir`, with the capabilities of a training, on an etcd node of its own that holds a
- * copy of the venue. None of its services gets anything of `real`.
+ * Starts a second terminal in `dataDir` with the training capabilities, on its own etcd node holding a copy of the venue.
+ * None of its services has access to `real`.
  * @returns undefined if the venue has nothing on sale
  */
 export async function startPractice(

@@ -54,7 +54,7 @@ async function enter() {
   return { page, trainingId: prepared.trainingId }
 }
 
-/** Every key of the real venue but the till's heartbeat, and the till's own journals. */
+/** The till's journals, and every key of the real venue except the till's heartbeat. */
 async function realVenue() {
   const { kvs } = await keys.range('a', '~')
   const journals = [journalName, 'paper.ndjson'].map(name => readFile(join(till.dataDir, name), 'utf8'))
@@ -78,12 +78,12 @@ afterAll(async () => {
   for (const part of [till, printer, cardTerminal]) await part[Symbol.asyncDispose]()
 })
 
-it('starts no training while nothing is on sale', async () => {
+it('does not start training while nothing is on sale', async () => {
   expect(await real.training.prepare()).toEqual({ is: 'nothing-on-sale' })
   expect(hasCopy()).toBe(false)
 })
 
-it('ticks off ten sales, marks their papers, and leaves the real venue as it was', async () => {
+it('ticks off ten sales, marks their printed documents, and leaves the real venue unchanged', async () => {
   const blank = { city: '', address: '', taxNumber: '', bankAccount: '', paperNote: '', accent: '' }
   await real.settings.setHouse({ wanted: { ...blank, name: 'Globe', currency: 'EUR', timeZone: 'UTC' } })
   const plan = await publishPlanAt(
@@ -91,7 +91,7 @@ it('ticks off ten sales, marks their papers, and leaves the real venue as it was
     gridPlan({ rows: 3, seats: 8, change: seat => (seat.seatId === 's1-3-8' ? { kind: 'wheelchair' } : {}) }),
   )
   const child = { priceType: 'child', name: 'Child', priceMinor: 10_00 }
-  // It is not so soon that the real till reminds its guests meanwhile.
+  // Far enough ahead that the real till sends no reminders during the test.
   const ticketTypes = [frontTicket([adultPrice, child])]
   await real.events.create(newPerformance(eventId, { plan, ticketTypes }, inDays(3)))
   const until = new Date(Date.now() + 3_600_000).toISOString()
@@ -180,7 +180,7 @@ it.skipIf(spawnSync('pdftotext', ['-v']).error)('marks every PDF (needs pdftotex
   }
 })
 
-it('lets even an admin do no more than a cashier in a training', async () => {
+it('limits even an admin to a cashier’s permissions in training mode', async () => {
   const { page } = await enter()
   expect((await page.session.resume({ token })).user.role).toBe('cashier')
   for (const refused of [
@@ -193,7 +193,7 @@ it('lets even an admin do no more than a cashier in a training', async () => {
     await expect(refused()).rejects.toMatchObject({ code: 'FORBIDDEN' })
 })
 
-it('deletes the copy with the application, after a crash, and when its last window has left', async () => {
+it('deletes the copy when the application quits, after a crash, and when its last window leaves', async () => {
   expect(hasCopy()).toBe(true)
   await till.app.close()
   expect(hasCopy()).toBe(false)

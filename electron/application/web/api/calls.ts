@@ -11,7 +11,7 @@ import { type Arrival, admit, arrivalOf } from './door'
 
 const bodyBytesMax = 256_000
 
-/** Answers the calls of the contract. Whatever goes wrong, the answer has the one shape of an error. */
+/** Handles calls to the contract. Every failure produces the same error format. */
 export function serveCalls(router: AnyRouter, api: Api) {
   const handler = new OpenAPIHandler<ApiClientContext & { arrival: Arrival }>(router, {
     plugins: [new BodyLimitPlugin({ maxBodySize: bodyBytesMax })],
@@ -19,7 +19,7 @@ export function serveCalls(router: AnyRouter, api: Api) {
       async ({ next, ...options }) => {
         const { noted, arrival, secret } = options.context
         try {
-          // Calendars and spreadsheets try HEAD before they fetch a feed. Node leaves out the answer's body.
+          // Calendars and spreadsheets send HEAD before they fetch a feed. Node omits the response body.
           const method = options.request.method === 'HEAD' ? 'GET' : options.request.method
           const { response } = await next({
             ...options,
@@ -27,11 +27,11 @@ export function serveCalls(router: AnyRouter, api: Api) {
           })
           if (!response)
             return { matched: true, response: ended(arrival, noted, refused(apiError('NO_SUCH_CALL'))) }
-          // A read may have waited while its key was revoked.
+          // The key may have been revoked while a read was waiting.
           if (!noted.as) api.keyWith(secret)
           return { matched: true, response: ended(arrival, noted, response) }
         } catch (error) {
-          // The router notes the operation first, so an earlier error is about the body.
+          // The router records the operation first, so any earlier error must concern the body.
           const why = noted.operation ? error : apiError('BODY_UNREADABLE')
           return { matched: true, response: ended(arrival, noted, refused(why)) }
         }
@@ -41,7 +41,7 @@ export function serveCalls(router: AnyRouter, api: Api) {
 
   const refused = (error: unknown) => ({ ...told(error), headers: {} })
 
-  /** Counts a call that has no audit record of its own, and adds the door's headers to its answer. */
+  /** Counts a call that has no audit record of its own, and adds the headers from `Arrival` to its response. */
   function ended<Answer extends { status: number; headers: object }>(
     { key, headers }: Arrival,
     { operation = 'unknown', as }: ApiClientContext['noted'],
@@ -72,7 +72,7 @@ export function serveCalls(router: AnyRouter, api: Api) {
   }
 }
 
-/** The library would also take forms and files. */
+/** The library would otherwise accept forms and files too. */
 function hasOtherBody({ headers }: IncomingMessage): boolean {
   const hasBody = Number(headers['content-length']) > 0 || headers['transfer-encoding'] !== undefined
   const isJson = /^application\/json\b/.test(headers['content-type'] ?? '') && !headers['content-disposition']

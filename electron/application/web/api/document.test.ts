@@ -13,7 +13,7 @@ const document = JSON.parse(source)
 const released = join(import.meta.dirname, '../../../tools/testing/released')
 const sourceOf = (file: string) => gunzipSync(readFileSync(join(released, file))).toString()
 
-it('passes Redocly’s recommended rules without a warning, as that of 0.10.0 did not', async () => {
+it('passes Redocly’s recommended rules without a warning, unlike the 0.10.0 document', async () => {
   const config = await createConfig({ extends: ['recommended'] })
   const problemsOf = async (text: string) =>
     (await lintFromString({ source: text, config })).map(one => `${one.location[0]?.pointer}: ${one.message}`)
@@ -21,7 +21,7 @@ it('passes Redocly’s recommended rules without a warning, as that of 0.10.0 di
   expect(await problemsOf(sourceOf('0.10.0.openapi.json.gz'))).not.toEqual([])
 }, 30_000)
 
-it('names the schema of every body, and the codes of each error answer', () => {
+it('names the schema of every body, and lists the codes of each error response', () => {
   expect(source.match(/"application\/json":\{"schema":\{(?!"\$ref").{80}/g)).toBeNull()
   const codesAt = (path: string, method: string, status: number) => {
     const { $ref } = document.paths[path][method].responses[status].content['application/json'].schema
@@ -33,7 +33,7 @@ it('names the schema of every body, and the codes of each error answer', () => {
   expect(codesAt('/events/{eventId}', 'get', 404)).toEqual(['NOT_FOUND'])
 })
 
-it('takes an offset wherever it asks for a date with a time', () => {
+it('accepts an offset in every date-time field', () => {
   const taken: [string, boolean][] = []
   for (const { name, procedure } of apiOperations)
     z.toJSONSchema(procedure['~orpc'].inputSchema as z.ZodType, {
@@ -47,7 +47,7 @@ it('takes an offset wherever it asks for a date with a time', () => {
 })
 
 it.each(readdirSync(released).filter(file => file.endsWith('.openapi.json.gz')))(
-  'removes, narrows and newly requires nothing of %s',
+  'makes no breaking change (removal, narrowing or new requirement) compared with %s',
   file => expect(breakingChanges(JSON.parse(sourceOf(file)), document)).toEqual([]),
 )
 
@@ -63,6 +63,6 @@ it.each([
   ['"enum":["point","comma"]', '"enum":["point"]', 'decimals: the value comma'],
   ['"const":"gift"', '"const":"voucher"', 'payments[].method: the value gift'],
   ['"left":{"type":"number"', '"left":{"type":"string"', 'left: type'],
-])('would notice %s becoming %s', (from, to, said) => {
+])('detects a change from %s to %s', (from, to, said) => {
   expect(breakingChanges(document, JSON.parse(source.replaceAll(from, to))).join('\n')).toContain(said)
 })

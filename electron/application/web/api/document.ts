@@ -59,13 +59,13 @@ export async function openApiDocument(version: string): Promise<OpenAPI.Document
   return { ...head, paths, components: { ...components, schemas: { ...components?.schemas, ...schemas } } }
 }
 
-/** Names the schema of a JSON body, unless the contract has. */
+/** Gives a JSON body's schema a title, unless the contract already has. */
 function entitle(body: object | undefined, title: string): void {
   const schema = (body as OpenAPI.ResponseObject | undefined)?.content?.[json]?.schema
   if (schema && !('$ref' in schema)) schema.title ??= title
 }
 
-/** An answer for each status, with its codes. Calls that add none to the usual ones share a schema. */
+/** One response per status, with its error codes. Calls that have only the standard codes share a schema. */
 function errorAnswers(operation: ApiOperation) {
   const all = errorCodesOf(operation)
   const answers = [...new Set(all.map(statusOfCode))].map(status => {

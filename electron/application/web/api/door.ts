@@ -3,12 +3,12 @@ import type { ApiKey } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
 import type { Api } from '../../../services/api/service'
 
-/** What the door has learnt of a request. It is filled in also for a request that is refused. */
+/** Details gathered while admitting a request. They are filled in even if the request is refused. */
 export interface Arrival {
-  /** The address without the key. */
+  /** The URL with the key removed. */
   url: URL
   key?: ApiKey
-  /** For the answer. */
+  /** Headers to add to the response. */
   headers: Record<string, string>
 }
 
@@ -18,7 +18,7 @@ export const arrivalOf = ({ url = '' }: IncomingMessage): Arrival => ({
 })
 
 /**
- * Finds the request's key, and counts the call against its limit.
+ * Looks up the request's key, and counts the call against its rate limit.
  * @throws `KEY_UNKNOWN`, `KEY_IN_ADDRESS`, `TOO_MANY_CALLS`
  */
 export function admit(api: Api, request: IncomingMessage, arrival: Arrival): { key: ApiKey; secret: string } {

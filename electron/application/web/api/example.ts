@@ -1,4 +1,4 @@
-/** The script that the API's page prints. A test runs it as it stands there. */
+/** The example script shown on the API page. A test runs it verbatim. */
 export const exampleScript = (address: string): string => `const api = '${address}'
 
 async function call(method, path, body) {

@@ -5,7 +5,7 @@ import { WebSocket, WebSocketServer } from 'ws'
 import type { Channel } from '../../../services/api/channel'
 import { createFanOut } from './fan-out'
 
-/** A fan-out whose every message is its revision, padded to `bytes`. */
+/** A fan-out in which each message is its revision number, padded to `bytes`. */
 async function served(bytes: number, subscribers: number) {
   const channel = {
     revision: 1,
@@ -33,7 +33,7 @@ async function served(bytes: number, subscribers: number) {
   return { fanOut, sockets, change }
 }
 
-it('drops a subscriber that does not read, and goes on for the one that does', async () => {
+it('drops a subscriber that does not read, and keeps serving one that does', async () => {
   const { fanOut, sockets, change } = await served(100_000, 2)
   const [deaf, reader] = sockets as [WebSocket, WebSocket]
   deaf.pause()
@@ -44,7 +44,7 @@ it('drops a subscriber that does not read, and goes on for the one that does', a
   expect([fanOut.size, reader.readyState]).toEqual([1, WebSocket.OPEN])
 })
 
-it('merges the changes that come during a round, and brings every subscriber to the last', async () => {
+it('merges changes that arrive during a round, and brings every subscriber up to date', async () => {
   const { sockets, change } = await served(1, 60)
   const got = sockets.map(socket => {
     const revisions: number[] = []

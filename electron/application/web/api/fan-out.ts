@@ -2,27 +2,28 @@ import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promi
 import type { WebSocket } from 'ws'
 import type { Channel } from '../../../services/api/channel'
 
-/** So many sockets are written to before the till may do something else. */
+/** The number of sockets to write to before yielding to the event loop. */
 const socketsAtOnce = 25
-/** A subscriber that has left so much unread, beyond what the system buffers, is dropped. */
+/** A subscriber is dropped once this many unread bytes are queued, on top of the system's buffers. */
 const unreadBytesMax = 256_000
 
 /** The subscribers of one event. */
 export interface FanOut {
   readonly size: number
-  /** Sends what has changed since the position, or everything, and from then on each change. */
+  /** Sends the changes since position `after` (or the full state), and then every subsequent change. */
   add(socket: WebSocket, after: string | undefined): void
   remove(socket: WebSocket): void
-  /** Call it after each change of the channel. */
+  /** Call this after each change to the channel. */
   changed(): void
 }
 
 /**
- * A few subscribers get a change at once. Many get it in rounds, and after a round the till rests twice as long as it
- * has written. Changes that come meanwhile are merged, so subscribers take at most a third of the till's time.
+ * With few subscribers, changes are sent immediately. With many, they are sent in rounds, and after each round the till
+ * pauses for twice as long as it spent writing. Changes that arrive in between are merged, so subscribers use at most a
+ * third of the till's time.
  */
 export function createFanOut(channel: Channel): FanOut {
-  /** The revision that each socket has been sent. */
+  /** The last revision sent to each socket. */
   const sent = new Map<WebSocket, number>()
   let isSending = false
 
@@ -32,7 +33,7 @@ export function createFanOut(channel: Channel): FanOut {
     sent.set(socket, Math.max(from, channel.revision))
   }
 
-  /** @returns the time spent writing, if the round had to be interrupted */
+  /** @returns the time spent writing, or 0 if the round never had to yield */
   async function round(): Promise<number> {
     let [written, spentMs, began] = [0, 0, performance.now()]
     for (const [socket, from] of sent) {

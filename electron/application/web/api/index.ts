@@ -11,7 +11,7 @@ import { serveCalls } from './calls'
 import { apiPage, pagePolicy } from './page'
 import { serveSubscribers } from './subscribers'
 
-/** No answer depends on a cookie or on where the request comes from, so any web page may read what its key allows. */
+/** No response depends on cookies or on the request's origin, so any web page may read whatever its key allows. */
 const everyAnswer = new Map([
   ['access-control-allow-origin', '*'],
   ['cache-control', 'no-store'],
@@ -20,7 +20,7 @@ const everyAnswer = new Map([
   ['x-content-type-options', 'nosniff'],
 ])
 
-/** The API on the venue's server. Only its page and its OpenAPI document need no key. */
+/** The API on the venue's server. Everything requires a key except the API page and the OpenAPI document. */
 export function openApiSite(services: Services, log: Log): Site {
   const { replica } = services
   const { terminalId, version } = services.welcome()
@@ -50,7 +50,10 @@ export function openApiSite(services: Services, log: Log): Site {
   }
 }
 
-/** Where the reader has reached the API. It goes into a script, so a name with other characters is not taken. */
+/**
+ * The URL at which the client reached the API. It is embedded in a script, so a host name with unexpected characters is
+ * ignored.
+ */
 function addressOf({ headers: { host = '' }, socket }: IncomingMessage): string {
   const name = /^[\w.:[\]-]+$/.test(host) ? host : `${socket.localAddress}:${socket.localPort}`
   return `${socket instanceof TLSSocket ? 'https' : 'http'}://${name}${apiPrefix}`

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import type { OpenAPI } from '@orpc/openapi'
 
 /**
- * Moves each schema that has a title out of `paths`, and leaves a reference. Generators of clients make one type of it.
- * @throws Error if two different schemas have one title
+ * Moves each titled schema out of `paths` and leaves a reference, so that client generators emit a single type for it.
+ * @throws Error if two different schemas have the same title
  */
 export function withNamedSchemas(inline: OpenAPI.PathsObject) {
   const schemas: Record<string, OpenAPI.SchemaObject> = {}

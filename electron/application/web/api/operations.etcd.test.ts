@@ -24,14 +24,14 @@ const eventId = 'recital'
 const standing = (count: number) => [{ eventId, ticketType: 'floor', priceType: 'adult', count }]
 const card = (amountMinor: number) => [{ method: 'card', amountMinor, reference: 'pi_1' }]
 
-it('row 21: a client made from the OpenAPI document calls every operation for users, events, orders and payments', async () => {
+it('row 21: a client generated from the OpenAPI document calls every operation for users, events, orders and payments', async () => {
   const { api } = venue.till
   const generated = new OpenAPIClientAxios({
     definition: `${api}/openapi.json`,
     axiosConfigDefaults: { baseURL: api, proxy: false },
   })
   const client = await generated.init()
-  // These need a mail server or an event that is called off, which shop.etcd.test.ts has.
+  // These need a mail server or a cancelled event, so shop.etcd.test.ts covers them.
   const called = new Set(['mailOrder', 'createRefund', 'giveUpTickets'])
   const as =
     (task: ApiTask) =>
@@ -196,7 +196,7 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
   expect(JSON.stringify([await venue.all('api-'), await venue.all('audit:')])).not.toMatch(/zoe@|Zoë|horse/)
 }, 60_000)
 
-/** Written out, so that a task that grows by mistake fails here. */
+/** Listed explicitly, so that this test fails if a task gains an operation by mistake. */
 const reading = 'listEvents getEvent getPlan getAvailability getChanges getCalendar getStructuredData'
 const beyondReading: Record<ApiTask, string> = {
   'read-events': '',
@@ -234,7 +234,7 @@ it.each([...apiTasks, 'none'] as const)(
   },
 )
 
-it('sells a ticket with the script that its page prints', async () => {
+it('sells a ticket with the example script from its page', async () => {
   const page = await (await fetch(venue.till.api)).text()
   expect(page).toContain('<code>after</code> <code>waitSeconds?</code>')
   const [, printed = ''] = /<pre id="example"><code>(.*?)<\/code>/s.exec(page) ?? []
@@ -244,7 +244,7 @@ it('sells a ticket with the script that its page prints', async () => {
   expect(stdout).toMatch(/^Sold: T02-\d+ A Recital Row \w, seat \d+ \S+.*\nThe order is now void\n$/)
 })
 
-it('keeps to the counter’s limits, takes no cash, and gives nothing away without a supervisor', async () => {
+it('enforces the counter’s limits, takes no cash, and gives nothing away without a supervisor', async () => {
   const made = await programAt(venue.till.api, keys['make-events'])('POST /events', newEvent('Rules'))
   const call = programAt(venue.till.api, keys.sell)
   const entry = (priceType: string, count: number) => [
@@ -275,7 +275,7 @@ it.each([
   ['a body of 300 kB', '/holds', { body: JSON.stringify('x'.repeat(300_000)) }, 'BODY_UNREADABLE'],
   ['a writing call without an id', '/auth/sign-out', { body: '{"session":"s"}' }, 'CALL_ID_MISSING'],
 ] as [string, string, RequestInit, string][])(
-  'says what is wrong with %s',
+  'explains what is wrong with %s',
   async (_what, path, request, code) => {
     const headers = {
       authorization: `Bearer ${keys.sell.secret}`,
@@ -296,7 +296,7 @@ it('names the fields that a ticket needs, and takes at most 100 tickets in one c
   expect(await messageOf([...standing(60), ...standing(41)])).toContain('at most 100 tickets')
 })
 
-it('says which ticket type is sold out while another has places', async () => {
+it('reports which ticket type is sold out while another still has places', async () => {
   const call = programAt(venue.till.api, keys.sell)
   const soldOut = async () =>
     (await call(`GET /events/${eventId}`)).body.ticketTypes.map(({ isSoldOut }: never) => isSoldOut)
@@ -307,7 +307,7 @@ it('says which ticket type is sold out while another has places', async () => {
   expect(await soldOut()).toEqual([false, false])
 })
 
-it('shows an order’s tickets with the start that their event has now', async () => {
+it('shows an order’s tickets with the event’s current start time', async () => {
   const call = programAt(venue.till.api, keys.sell)
   const { orderId } = (await call('POST /orders', { tickets: standing(1) })).body
   const [kv] = await venue.all(keyspace.event.key(eventId))
@@ -320,13 +320,13 @@ it('shows an order’s tickets with the start that their event has now', async (
     .toMatchObject([{ eventStart: start }])
 })
 
-it('answers HEAD for a feed, as calendars ask before they subscribe', async () => {
+it('responds to HEAD for a feed, which calendars send before subscribing', async () => {
   const address = `${venue.till.api}/feeds/events.ics?key=${keys['read-events'].secret}`
   const { status, headers } = await fetch(address, { method: 'HEAD' })
   expect([status, headers.get('content-type')]).toEqual([200, 'text/calendar; charset=utf-8'])
 })
 
-it('takes a key in an address only if it is one for reading', async () => {
+it('accepts a key in the URL only if it is read-only', async () => {
   const feed = (task: ApiTask) => fetch(`${venue.till.api}/feeds/events.ics?key=${keys[task].secret}`)
   expect((await feed('read-events')).headers.get('content-type')).toBe('text/calendar; charset=utf-8')
   expect(await (await feed('sell')).json()).toMatchObject({ code: 'KEY_IN_ADDRESS' })

@@ -20,7 +20,7 @@ beforeAll(async () => {
   while (made.length < 41) await sell()
 }, 60_000)
 
-it('loses and repeats no row of any list while orders are sold and voided', async () => {
+it('never skips or repeats a row in any list while orders are being sold and voided', async () => {
   for (const [call, path] of [
     [books, `/orders?eventId=${shop.eventId}&`],
     [books, '/orders?'],
@@ -41,7 +41,7 @@ it('loses and repeats no row of any list while orders are sold and voided', asyn
   }
 })
 
-it('keeps the counter’s place in an event’s orders when one of the page before is voided', async () => {
+it('keeps the counter’s position in an event’s orders when an order on the previous page is voided', async () => {
   const find = (after?: string) =>
     venue.till.admin.orders.find({ of: { by: 'event', eventId: shop.eventId }, after })
   const { rows, next } = await find()
@@ -52,7 +52,7 @@ it('keeps the counter’s place in an event’s orders when one of the page befo
   }
 })
 
-it('shows a key only its own orders, also by number', async () => {
+it('shows a key only its own orders, even when searching by number', async () => {
   const other = await openShop(venue.till)
   const order = await other.order(1)
   const byNumber = `GET /orders?number=${order.number.toLowerCase()}`
@@ -61,13 +61,13 @@ it('shows a key only its own orders, also by number', async () => {
   expect((await shop.call(byNumber)).body.orders).toEqual([])
 })
 
-it('refuses an unknown event, and a position that it did not give', async () => {
+it('rejects an unknown event, and a cursor that it did not issue', async () => {
   expect((await books('GET /orders?eventId=nothing')).status).toBe(404)
   for (const list of ['/orders?', '/orders/changes?', `/orders?eventId=${shop.eventId}&`])
     expect((await books(`GET ${list}after=20`)).body.message).toContain('after: is not from an answer')
 })
 
-it('gives each change once, also after a compaction and at a till that has started since', async () => {
+it('delivers each change once, even after a compaction and at a till that started later', async () => {
   await Promise.all(Array.from({ length: 103 - made.length }, sell))
   const first = (await shop.call('GET /orders/changes')).body
   expect(first).toMatchObject({ isFromStart: true, hasMore: true })

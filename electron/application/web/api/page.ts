@@ -16,7 +16,7 @@ const style = `
   td + td code { white-space: nowrap }
   li { margin-block: 0.4rem }`
 
-/** The page has no script, and only its own style. */
+/** The page has no scripts, and allows only its own styles. */
 export const pagePolicy = `default-src 'none'; style-src 'sha256-${hash('sha256', style, 'base64')}'; frame-ancestors 'none'`
 
 const escaped = (text: string) =>
@@ -28,7 +28,7 @@ const table = (headings: string[], rows: string[][]) => `<table>
 ${rows.map(row => `<tr>${row.map(cell => `<td>${cell}</td>`).join('')}</tr>`).join('\n')}
 </table>`
 
-/** The fields of a call's query or body. Those that may be left out end in `?`. */
+/** The fields of a call's query or body. Optional fields end in `?`. */
 function fieldsOf({ procedure, path }: ApiOperation): string[] {
   const { shape } = procedure['~orpc'].inputSchema as z.ZodObject
   return Object.entries(shape)
@@ -50,7 +50,7 @@ const calls = (operations: ApiOperation[]) =>
     }),
   )
 
-/** The page that explains the API. @param address where its reader has reached the API, such as `http://…/api/v1` */
+/** The API's documentation page. @param address the URL at which the reader reached the API, such as `http://…/api/v1` */
 export const apiPage = (address: string): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">

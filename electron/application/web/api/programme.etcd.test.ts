@@ -21,7 +21,7 @@ async function make(name: string, details: object) {
   return (await maker('POST /events', { ...event, details: { ...event.details, ...details } })).body
 }
 
-it('takes dates with an offset, and says what a date without one lacks', async () => {
+it('accepts dates with an offset, and explains the error when the offset is missing', async () => {
   const { eventId } = await make('Offset', {
     start: `${year}-01-21T19:00:00+01:00`,
     doors: `${year}-01-21T12:30:00-05:00`,
@@ -37,7 +37,7 @@ it('takes dates with an offset, and says what a date without one lacks', async (
   expect((await make('Early', early)).message).toContain('ends before it starts')
 })
 
-it('lists the events of some days on the venue’s clock, and a festival on each of its days', async () => {
+it('lists events for a date range in the venue’s time zone, and a festival on each of its days', async () => {
   await make('Festival', { start: `${year}-07-01T10:00:00Z`, end: `${year}-07-03T20:00:00Z` })
   await make('After midnight', { start: `${year}-07-01T23:30:00Z` })
   const names = async (query: string) => {
@@ -52,7 +52,7 @@ it('lists the events of some days on the venue’s clock, and a festival on each
   expect(await names(`from=${year}-07-02&until=${year}-07-01`)).toContain('until: is before')
 })
 
-it('says where a list that is cut goes on, also between events that begin together', async () => {
+it('gives a cursor for a truncated list, even between events with the same start time', async () => {
   const day = `${year}-03-05`
   for (const name of ['A', 'B', 'C']) await make(name, { start: `${day}T19:00:00Z` })
   const list = async (query: string) => (await shop(`GET /events?from=${day}&until=${day}&${query}`)).body
@@ -63,7 +63,7 @@ it('says where a list that is cut goes on, also between events that begin togeth
   expect((await list('after=x')).code).toBe('BAD_REQUEST')
 })
 
-it('counts each ticket type’s places, marks what needs a proof, and names a price that can be had', async () => {
+it('counts each ticket type’s places, flags prices that need proof of eligibility, and quotes a price that is still available', async () => {
   const eventId = 'recital'
   const hold = (ticketType: string, count: number) =>
     shop('POST /holds', { tickets: [{ eventId, ticketType, priceType: 'adult', count }] })
@@ -81,7 +81,7 @@ it('counts each ticket type’s places, marks what needs a proof, and names a pr
   await expect.poll(from).toBeUndefined()
 })
 
-it('gives a place away from the venue its own address or none, and links to the event’s page', async () => {
+it('gives an off-site location its own address or none, and links to the event’s page', async () => {
   const name = 'St Anne’s'
   const { eventId } = await make('Vespers', { location: name })
   expect((await read('recital')).address).toBeDefined()

@@ -9,7 +9,7 @@ import { inDays } from '../../../tools/testing/performances'
 
 const venue = apiVenue()
 
-/** Gives the venue a mail server. `lettersTo` has the subject and text of each email to an address. */
+/** Gives the venue a mail server. `lettersTo` returns the subject and text of each email sent to an address. */
 async function withMail() {
   const provider = await startProvider()
   const server = { server: provider.settings, password: account.password }
@@ -28,7 +28,7 @@ async function withMail() {
   return { lettersTo, hears, [Symbol.dispose]: () => provider[Symbol.dispose]() }
 }
 
-it('tells a guest that the shop has released their reservation', async () => {
+it('notifies a customer that the shop has released their reservation', async () => {
   using mail = await withMail()
   const { call, order } = await openShop(venue.till)
   const { orderId } = await order(1, { guest: { name: 'Ada Marsh', email: 'ada@example.test' } })
@@ -36,7 +36,7 @@ it('tells a guest that the shop has released their reservation', async () => {
   await mail.hears('ada@example.test', 'Your reservation has been cancelled')
 })
 
-it('sends an order and its news to a corrected address only, without the name that the first one has', async () => {
+it('sends an order and its updates only to the corrected address, without the name linked to the original address', async () => {
   using mail = await withMail()
   const { admin } = venue.till
   const [shop, other] = [await openShop(venue.till), await openShop(venue.till)]
@@ -65,7 +65,7 @@ it('sends an order and its news to a corrected address only, without the name th
   expect(refused.body.code).toBe('BAD_REQUEST')
 }, 120_000)
 
-it('frees the offer of somebody on a waiting list who buys in the shop', async () => {
+it('releases the waiting-list offer of a customer who buys in the shop', async () => {
   const { admin } = venue.till
   const { call, order, eventId } = await openShop(venue.till, 2)
   const left = async () => (await call(`GET /events/${eventId}`)).body.left

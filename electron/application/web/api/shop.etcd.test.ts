@@ -16,7 +16,7 @@ import { untilReportsStart } from '../../../tools/testing/patience'
 const venue = apiVenue()
 const stepOn = ({ orderId }: ApiOrder) => ({ orderId, operationId: newId() })
 
-it('a client made from the document sells to a guest, has the tickets mailed, and refunds a cancelled order', async () => {
+it('a client generated from the document sells to a customer, emails the tickets, and refunds a cancelled order', async () => {
   const { api, admin } = venue.till
   using provider = await startProvider()
   await admin.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
@@ -30,7 +30,7 @@ it('a client made from the document sells to a guest, has the tickets mailed, an
     return (await client[name]?.(parameters, body, { headers }))?.data
   }
 
-  // Each id and sum below comes from an earlier answer.
+  // Every id and amount below comes from an earlier response.
   const [{ ticketType, prices }] = (await call('getEvent', { eventId })).ticketTypes
   const tickets = [{ eventId, ticketType, priceType: prices[0].priceType, count: 2 }]
   const { holdId, totalMinor: amountMinor } = await call('createHold', {}, { tickets })
@@ -85,7 +85,7 @@ it('a client made from the document sells to a guest, has the tickets mailed, an
   await admin.mail.setServer({ operationId: newId(), server: null })
 }, 90_000)
 
-it('says that an event is cancelled, or was not postponed, under the codes that programs know', async () => {
+it('reports a cancelled or not-postponed event with the error codes that API clients expect', async () => {
   const { eventId, call, order, tickets, cancelEvent } = await openShop(venue.till)
   const path = `/orders/${(await order(1, paid(1))).orderId}`
   const { holdId } = (await call('POST /holds', tickets(1))).body
@@ -100,8 +100,8 @@ it('says that an event is cancelled, or was not postponed, under the codes that 
   expect(await said(`POST ${path}/give-up`, { eventId })).toMatch(/^APPROVAL_NEEDED .+is cancelled/)
 })
 
-describe('a guest', () => {
-  it('pays with a gift card however its code is typed, and learns that a code is unknown', async () => {
+describe('a customer', () => {
+  it('pays with a gift card however its code is typed, and is told if a code is unknown', async () => {
     const { call, order, tickets } = await openShop(venue.till)
     const { orderId, currency } = await order(1)
     const gift = keyspace.gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency })
@@ -115,7 +115,7 @@ describe('a guest', () => {
     })
   })
 
-  it('becomes no customer if the order is refused', async () => {
+  it('gets no customer record if the order is refused', async () => {
     const { call, tickets } = await openShop(venue.till)
     const guest = { name: 'Nemo', email: 'nemo@example.test' }
     expect((await call('POST /orders', { ...tickets(1), ...paid(2), guest })).body.code).toBe('PAYMENT_WRONG')
@@ -136,7 +136,7 @@ describe('a guest', () => {
     },
   )
 
-  it('buys again and again on one record, of which the shop learns nothing', async () => {
+  it('makes repeat purchases on one record, which is not revealed to the shop', async () => {
     const { admin, api } = venue.till
     const { call, order, tickets } = await openShop(venue.till)
     await admin.customers.create({ username: 'lady-b', name: 'Lady Bracken', email: 'bea@example.test' })
@@ -156,7 +156,7 @@ describe('a guest', () => {
     expect([inBooks.customerId, inBooks.collectCode]).toEqual(['lady-b', undefined])
   })
 
-  it('pays by transfer at once, and gets a code that finds the order in the venue', async () => {
+  it('pays immediately by bank transfer, and gets a code that finds the order at the venue', async () => {
     const { order } = await openShop(venue.till)
     const sold = await order(1, { payments: [{ method: 'transfer', amountMinor: 9_00 }] })
     expect(sold).toMatchObject({ status: 'sold', payments: [{ method: 'transfer', status: 'captured' }] })
@@ -164,7 +164,7 @@ describe('a guest', () => {
     expect(rows).toMatchObject([{ orderId: sold.orderId }])
   })
 
-  it('who is signed in pays a reservation that was made elsewhere, but voids no sale of others', async () => {
+  it('who is signed in can pay for a reservation made elsewhere, but cannot void sales made by others', async () => {
     const [{ call }, other] = [await openShop(venue.till), await openShop(venue.till)]
     const signUp = async (name: string) =>
       (await call('POST /auth/sign-up', { name, email: `${name}@example.test`, password: 'correct horse' }))
@@ -187,8 +187,8 @@ describe('a guest', () => {
   })
 })
 
-describe('money that is due', () => {
-  it('is paid by the shop or by the counter, never by both, and not by the bank while the shop has a key', async () => {
+describe('a refund that is due', () => {
+  it('is paid by the shop or the counter but never both, and not by bank transfer while the shop has a key', async () => {
     const { admin } = venue.till
     const { key, eventId, call, order, cancelEvent } = await openShop(venue.till)
     for (let n = 0; n < 4; n++) await order(1, paid(1))
@@ -223,7 +223,7 @@ describe('money that is due', () => {
     expect(await payers()).toEqual([undefined])
   })
 
-  it('is the venue’s after another date, and the list for the bank names the shop that took it', async () => {
+  it('becomes the venue’s to pay after a rebooking, and the bank list names the shop that took the payment', async () => {
     const { cancelling } = venue.till.admin
     const [first, second] = [await openShop(venue.till), await openShop(venue.till)]
     const sold = await first.order(1, {
@@ -243,7 +243,7 @@ describe('money that is due', () => {
     expect([due?.state, due?.shop, due?.reference]).toEqual(['due', undefined, `${first.key.name}: pi_5`])
   })
 
-  it('is not the shop’s where the counter took it, or has begun to give it back', async () => {
+  it('cannot be paid by the shop if the counter took the payment or has started refunding it', async () => {
     const { admin } = venue.till
     const { call, order, cancelEvent } = await openShop(venue.till)
     await admin.orders.collect({
@@ -256,7 +256,7 @@ describe('money that is due', () => {
     expect((await call('GET /orders')).body.orders).toMatchObject([venues, venues])
   })
 
-  it('follows a postponement only for a guest who gives the tickets up', async () => {
+  it('follows a postponement only if the customer gives up the tickets', async () => {
     const { eventId, start, call, order, tickets } = await openShop(venue.till)
     const { orderId } = await order(2, paid(2))
     const { holdId } = (await call('POST /holds', tickets(1))).body
@@ -277,7 +277,7 @@ describe('money that is due', () => {
 })
 
 describe('unpaid places', () => {
-  it('of a hold can grow to the last place and shrink, and stay after a refusal', async () => {
+  it('in a hold can be increased up to the last available place or reduced, and are kept after a refusal', async () => {
     const { call, tickets } = await openShop(venue.till, 99)
     const { holdId, until } = (await call('POST /holds', tickets(60))).body
     const change = async (count: number) => (await call(`PUT /holds/${holdId}`, tickets(count))).body
@@ -293,7 +293,7 @@ describe('unpaid places', () => {
     expect((await change(1)).code).toBe('HOLD_EXPIRED')
   })
 
-  it('stay within the key’s share once an admin sets one, end by the start, and can be released after a revocation', async () => {
+  it('stay within the key’s quota once an admin sets one, expire by the start time, and can be released after a revocation', async () => {
     const { apiKeys, orders } = venue.till.admin
     const { key, eventId, start, call, tickets, order } = await openShop(venue.till, 100)
     const { keyId, name } = key

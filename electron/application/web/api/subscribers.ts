@@ -14,7 +14,7 @@ import { admit, arrivalOf } from './door'
 import { createFanOut, type FanOut } from './fan-out'
 
 const pingEveryMs = 30_000
-/** The close code of a socket whose key is revoked: HTTP's 401, in the range that applications may use. */
+/** The close code for a socket whose key is revoked: HTTP 401, mapped into the range reserved for applications. */
 const revokedCode = 4401
 
 const changesPath = new RegExp(`^${apiPrefix}/events/([^/]+)/changes$`)
@@ -26,7 +26,7 @@ function eventOf({ pathname, searchParams }: URL): string {
   return eventId
 }
 
-/** The WebSockets that subscribe to an event. They only listen. */
+/** The WebSockets that subscribe to an event. Subscribers only receive messages. */
 export function serveSubscribers(api: Api, replica: Replica) {
   const server = new WebSocketServer({ noServer: true, maxPayload: 1_000 })
   const stopPinging = keepAlive(server, pingEveryMs)
@@ -69,7 +69,7 @@ export function serveSubscribers(api: Api, replica: Replica) {
         if (key.task === 'other') throw apiError('KEY_NOT_FOR_THIS', { tasks: apiTasks })
         const eventId = eventOf(arrival.url)
         await replica.open([eventId])
-        // It refuses an unknown event while there is still an HTTP answer to give.
+        // Throws for an unknown event, while it is still possible to send an HTTP response.
         api.channels.of(eventId)
         const after = arrival.url.searchParams.get('after') ?? undefined
         server.handleUpgrade(request, socket, head, connected => subscribe(connected, key, eventId, after))

@@ -24,7 +24,7 @@ const seats = (...slots: number[]) => ({
 })
 const sale = (slot: number) => ({ ...seats(slot), payments: [{ method: 'card', amountMinor: 40_00 }] })
 
-/** A key for selling, and a program with it at each till. */
+/** A key for selling, and an API client that uses it at each till. */
 async function shop(name: string, perMinute?: number) {
   const key = await makeKey(venue.till.admin, 'sell', name, perMinute)
   const [here, there] = [programAt(venue.till.api, key), programAt(second.api, key)]
@@ -34,7 +34,7 @@ async function shop(name: string, perMinute?: number) {
 const ordersOf = async (name: string) =>
   (await venue.all('order:')).filter(({ value }) => value.includes(`"seller":"api:${name}"`))
 
-/** Makes a call, and leaves its key as a till does that dies before it writes the outcome. */
+/** Makes a call, then leaves its etcd key as if the till had died before writing the outcome. */
 async function dying<Answer>(call: () => Promise<Answer>): Promise<Answer> {
   const before = new Set((await venue.all('api-call:')).map(({ key }) => key))
   const answer = await call()
@@ -49,8 +49,8 @@ async function dying<Answer>(call: () => Promise<Answer>): Promise<Answer> {
   return answer
 }
 
-describe('a writing call', () => {
-  it('is carried out once and answers the same: at once, at another till, and after a restart', async () => {
+describe('a write call', () => {
+  it('runs once and returns the same response when retried immediately, at another till, or after a restart', async () => {
     const { key, here, there } = await shop('Thrice')
     const answers = await Promise.all(
       [here, here, there, there].map(call => call('POST /orders', sale(0), 'one')),
@@ -72,7 +72,7 @@ describe('a writing call', () => {
     expect(details('api-calls-counted')).toMatchObject([{ calls: { 'listEvents 200': 1 } }])
   })
 
-  it('is finished by another till, without a second sale, when its till has died before it answered', async () => {
+  it('is completed by another till, without a second sale, if its till died before responding', async () => {
     const { here, there } = await shop('Died')
     const first = await dying(() => here('POST /orders', sale(2), 'one'))
     const again = await there('POST /orders', sale(2), 'one')
@@ -80,7 +80,7 @@ describe('a writing call', () => {
     expect(await ordersOf('Died')).toHaveLength(1)
   })
 
-  it('is finished with its own order only, not with one that another call made of the same hold', async () => {
+  it('is completed only with its own order, not one that another call created from the same hold', async () => {
     const { here, there } = await shop('Rival')
     const { holdId } = (await here('POST /holds', seats(12))).body
     const paid = { holdId, payments: sale(12).payments }
@@ -90,7 +90,7 @@ describe('a writing call', () => {
     expect((await there('POST /orders', { holdId }, 'reserves')).body).toEqual(first.body)
   })
 
-  it('pays a reservation by cards in one step, so that no death leaves it half paid', async () => {
+  it('pays a reservation with several cards atomically, so that a crash cannot leave it half paid', async () => {
     const { here, there } = await shop('Cards')
     const { orderId } = (await here('POST /orders', seats(13))).body
     const payments = [30_00, 10_00].map(amountMinor => ({ method: 'card', amountMinor }))
@@ -107,7 +107,7 @@ describe('a writing call', () => {
 })
 
 describe('a hold', () => {
-  it('takes all places or none, and names those that clash but not who has them', async () => {
+  it('takes all places or none, and lists the conflicting places but not who has them', async () => {
     const { here, there } = await shop('Clash')
     const { holdId } = (await here('POST /holds', seats(4, 5))).body
     const refused = await there('POST /holds', seats(3, 4, 5), 'clash')
@@ -126,7 +126,7 @@ describe('a hold', () => {
     expect((await here('POST /holds', seats(3, 4, 5))).status).toBe(200)
   })
 
-  it('is sold at another till, and only once', async () => {
+  it('can be sold at another till, but only once', async () => {
     const { here, there } = await shop('Moved')
     const { holdId, totalMinor } = (await here('POST /holds', seats(6))).body
     const order = { holdId, payments: [{ method: 'card', amountMinor: totalMinor }] }
@@ -134,10 +134,10 @@ describe('a hold', () => {
     expect((await here('POST /orders', order)).body.code).toBe('ORDER_EXISTS')
   })
 
-  it('lasts no longer because another till has refused its order', async () => {
+  it('is not extended when another till refuses its order', async () => {
     const { here, there } = await shop('Stays')
     const { holdId, until } = (await here('POST /holds', seats(14))).body
-    // Time is the subject: a hold that began anew would end this much later.
+    // The delay is deliberate: a restarted hold would expire this much later.
     await pause(1_000)
     const tooLittle = { holdId, payments: [{ method: 'card', amountMinor: 1 }] }
     expect((await there('POST /orders', tooLittle)).status).toBeGreaterThanOrEqual(400)
@@ -147,7 +147,7 @@ describe('a hold', () => {
 })
 
 describe('a key', () => {
-  it('is stored as a hash, and revoked at every till, in the middle of a hold and of a stream', async () => {
+  it('is stored as a hash, and is revoked at every till, even during a hold or a stream', async () => {
     const { key, here, there } = await shop('Revoked')
     expect(JSON.stringify(await venue.all(''))).not.toContain(key.secret)
     const { holdId } = (await there('POST /holds', seats(7))).body
@@ -164,7 +164,7 @@ describe('a key', () => {
     await expect(subscribe(second.api, key, changes)).rejects.toThrow('401')
   })
 
-  it('has so many calls a minute, and says how many are left', async () => {
+  it('is limited to a number of calls per minute, and reports how many remain', async () => {
     const { here } = await shop('Slow', 2)
     const answers = [await here('GET /events'), await here('GET /events'), await here('GET /events')]
     expect(answers.map(({ status, headers }) => [status, headers.get('ratelimit-remaining')])).toEqual([
@@ -176,7 +176,7 @@ describe('a key', () => {
   })
 })
 
-it('tells a subscriber each change, and after a break what it has missed', async () => {
+it('sends a subscriber every change, including those missed while disconnected', async () => {
   const { key, here } = await shop('Follows')
   const first = await subscribe(venue.till.api, key, `/subscribe-to-event?eventId=${eventId}`)
   expect(await first.next()).toMatchObject({ type: 'availability' })
@@ -196,7 +196,7 @@ it('tells a subscriber each change, and after a break what it has missed', async
   expect(await lost.next()).toMatchObject({ type: 'availability' })
 })
 
-it('serves nothing while it is off, no API unless that is on, and says why it cannot listen', async () => {
+it('serves nothing while disabled, serves the API only if enabled, and explains why it cannot listen', async () => {
   const set = (settings: object | null) =>
     second.admin.venueServer.set({
       operationId: newId(),
@@ -213,7 +213,7 @@ it('serves nothing while it is off, no API unless that is on, and says why it ca
   })
 })
 
-it('encrypts with the certificate that an admin names', async () => {
+it('uses the TLS certificate configured by an admin', async () => {
   const validity = { until: new Date(Date.now() + 86_400_000) }
   const authority = await makeAuthority('The house', validity)
   const { certificate, key } = await makeNodeCertificate(authority, ['127.0.0.1'], validity)

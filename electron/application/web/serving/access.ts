@@ -5,23 +5,24 @@ import { hostProof } from '#shared/base/host-proof'
 /** Why a request was denied. The reason goes into the log, never into the response. */
 export type Denial = 'wrong-host' | 'wrong-origin' | 'wrong-token'
 
-/** A browser host admits only pages that it served itself and that know its token. */
+/** A browser host admits only pages that it served itself and that have its token. */
 export interface WebAccessGuard {
   /** Checks a request for a file. It needs no token, because the page's files hold no secret. */
   toFiles(headers: IncomingHttpHeaders): Denial | undefined
-  /** Checks a request for a WebSocket, which may do everything that the signed-in user may. */
+  /** Checks a request for a WebSocket, which has all the permissions of the signed-in user. */
   toSocket(headers: IncomingHttpHeaders, token: string | null): Denial | undefined
-  /** Answers a page's challenge: proves that this host knows the token, without revealing it. */
+  /** Responds to a page's challenge by proving that this host has the token, without revealing it. */
   proofFor(headers: IncomingHttpHeaders): string | undefined
 }
 
 /** 256 random bits. */
 export const newToken = () => randomBytes(32).toString('base64url')
 
-/** @param port the host's port, which tells its pages from those of other programs on this computer */
+/** @param port the host's port, which distinguishes its pages from those of other programs on this computer */
 export function accessOn(port: number, token: string): WebAccessGuard {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
-  // Stops DNS rebinding: a request to a foreign name that resolves to this computer has that name in Host.
+  // Prevents DNS rebinding. A request to an external name that resolves to this computer carries that name in its Host
+  // header.
   const ourHost = ({ host }: IncomingHttpHeaders) => host !== undefined && hosts.has(host)
   const ourOrigin = ({ host, origin }: IncomingHttpHeaders) => origin === `http://${host}`
   return {
@@ -41,7 +42,7 @@ export function accessOn(port: number, token: string): WebAccessGuard {
   }
 }
 
-/** Compares in constant time, which reveals neither where the texts differ nor their lengths. */
+/** Compares in constant time, revealing neither the strings' lengths nor where they differ. */
 function sameText(left: string, right: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(left), digest(right))

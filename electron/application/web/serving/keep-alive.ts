@@ -1,8 +1,8 @@
 import type { WebSocket, WebSocketServer } from 'ws'
 
 /**
- * Closes every socket that did not answer the last ping, such as that of a page whose computer fell asleep.
- * @returns a function that stops the pinging
+ * Closes every socket that did not answer the last ping, for example because its computer went to sleep.
+ * @returns a function that stops the pings
  */
 export function keepAlive(sockets: WebSocketServer, everyMs: number): () => void {
   const silent = new WeakSet<WebSocket>()

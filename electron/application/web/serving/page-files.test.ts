@@ -10,8 +10,8 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true, force: true }))
 
-describe('the files of the page', () => {
-  it('are found by address, with what a browser must know of them', async () => {
+describe('the page’s files', () => {
+  it('are found by URL path, with the headers that a browser needs', async () => {
     await mkdir(join(folder, 'assets'))
     await writeFile(join(folder, 'index.html'), '<!doctype html>')
     await writeFile(join(folder, 'assets', 'index-Bx1.js'), 'void 0')
@@ -28,7 +28,7 @@ describe('the files of the page', () => {
     expect(String(await (await files.get('/'))?.read())).toBe('<!doctype html>')
   })
 
-  it('are those of the new build, where it took the place of the one before', async () => {
+  it('come from the new build once it has replaced the old one', async () => {
     await mkdir(join(folder, 'assets'))
     await writeFile(join(folder, 'index.html'), 'old')
     const files = await pageFiles(folder)
@@ -40,7 +40,7 @@ describe('the files of the page', () => {
     expect(String(await (await files.get('/assets/index-Cy2.js'))?.read())).toBe('void 1')
   })
 
-  it('are only those: no source map, no link to elsewhere', async () => {
+  it('exclude source maps and links to other locations', async () => {
     await writeFile(join(folder, 'index.html'), '')
     await writeFile(join(folder, 'index.js.map'), '{}')
     await symlink('/etc/hostname', join(folder, 'hostname.json'))
@@ -49,7 +49,7 @@ describe('the files of the page', () => {
       expect(await files.get(address)).toBeUndefined()
   })
 
-  it.each(['', 'nothing-here'])('are asked for when there are none (%j)', async missing => {
+  it.each(['', 'nothing-here'])('prompt for a build when they are missing (%j)', async missing => {
     await expect(pageFiles(join(folder, missing))).rejects.toThrow(PageMissing)
     await expect(pageFiles(join(folder, missing))).rejects.toThrow(/build it with "npm run build"\.$/)
   })

@@ -22,21 +22,21 @@ export interface PageFile {
   read(): Promise<Buffer>
 }
 
-/** The built page, by the path of its address: `/` and `/index.html`, `/assets/…`. */
+/** The built page's files, by URL path: `/`, `/index.html` and `/assets/…`. */
 export interface PageFiles {
   get(address: string): PageFile | undefined | Promise<PageFile | undefined>
 }
 
-/** The page was not built; the message is a sentence for the person who started the application. */
+/** The page has not been built. The message is meant for the person who started the application. */
 export class PageMissing extends Error {
   override readonly name = 'PageMissing'
 }
 
 /**
- * Gives access to the page's files in `folder`. Only listed files are returned, so no path can lead out of the folder.
- * An unknown path refreshes the list, because a new build has other file names.
+ * Gives access to the page's files in `folder`. Only listed files are returned, so no path can escape the folder. An
+ * unknown path refreshes the list, because a new build has different file names.
  *
- * @throws PageMissing when the page is not built yet
+ * @throws PageMissing if the page has not been built
  */
 export async function pageFiles(folder: string): Promise<PageFiles> {
   let files = await listed(folder)
@@ -49,7 +49,7 @@ export async function pageFiles(folder: string): Promise<PageFiles> {
   }
 }
 
-/** The same files for the audience, who get their own page in place of the staff's. */
+/** The same files for the kiosk, with its own page in place of the staff page. */
 export const forAudience = (files: PageFiles): PageFiles => ({
   get: address => files.get(address === '/' || address === '/index.html' ? `/${audiencePage}` : address),
 })
@@ -66,7 +66,7 @@ async function listed(folder: string): Promise<ReadonlyMap<string, PageFile>> {
   return index ? files.set('/', index) : files
 }
 
-/** Assets are named by their content, so they can be cached. The page is never cached: its address holds a secret. */
+/** Asset names contain a content hash, so assets can be cached. The page is never cached, because its URL contains a secret. */
 function cacheFor(address: string): string {
   return address.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-store'
 }

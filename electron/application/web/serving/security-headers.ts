@@ -1,15 +1,15 @@
 /**
- * What the page may load and do, in both hosts: only its own files, and no inline script or style, frame, form or other
- * server. `connect-src 'self'` covers the WebSocket of the browser host.
+ * The content security policy for both hosts. The page may load only its own files, with no inline scripts or styles,
+ * frames, forms or other servers. `connect-src 'self'` covers the browser host's WebSocket.
  */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
-  // The library that writes workbooks packs a long one in a worker, which it makes from its own code.
+  // The spreadsheet library compresses large workbooks in a worker that it creates from its own code.
   'worker-src blob:',
   "style-src 'self'",
   "font-src 'self'",
-  // The build puts icons below 4 kB into the style sheet itself.
+  // The build inlines icons smaller than 4 kB in the style sheet.
   "img-src 'self' data:",
   "connect-src 'self'",
   "base-uri 'none'",
@@ -17,7 +17,7 @@ export const CONTENT_SECURITY_POLICY = [
   "frame-ancestors 'none'",
 ].join('; ')
 
-/** The headers of every response. */
+/** Headers sent with every response. */
 export const SECURITY_HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy': CONTENT_SECURITY_POLICY,
   'cross-origin-opener-policy': 'same-origin',

@@ -6,7 +6,10 @@ import type { PagePort } from '../../router/serve'
 import { overWebSocket } from '../../router/serve-web-socket'
 import type { WebAccessGuard } from './access'
 
-/** Accepts WebSocket upgrades of `/rpc` and serves their pages. Refuses all others before a WebSocket exists. */
+/**
+ * Accepts WebSocket upgrades on `/rpc` and serves the connecting pages. Rejects all other upgrades before a WebSocket is
+ * created.
+ */
 export function serveSockets(
   sockets: WebSocketServer,
   access: WebAccessGuard,

@@ -27,10 +27,10 @@ function noteSale({ sales }: Facts, orderKey: string, record: SaleRecord): void 
   records.push(record)
 }
 
-/** Notes the parts of an audit record that other keys must agree with. */
+/** Collects the parts of an audit record that other keys must agree with. */
 function noteDeed(key: string, record: AuditedAction, facts: Facts): void {
   const { action, subject } = record
-  // Ignores the list of known actions: a step written by a later release belongs to its order, too.
+  // Do not filter by known actions, because a step written by a later release also belongs to its order.
   const { operationId } = record.detail
   if (typeof operationId === 'string' && subject.startsWith(keyspace.order.prefix()))
     facts.steps.set(key, { subject, action, operationId })
@@ -46,7 +46,7 @@ function noteDeed(key: string, record: AuditedAction, facts: Facts): void {
   if (isAction(action, 'pin-last-try')) facts.pinsLastTried.add(subject)
 }
 
-/** Notes for the records that accompany a sale and must agree with it. */
+/** Collects facts from the records that accompany a sale and must agree with it. */
 export const auditLogNotes: NamedNote[] = [
   noteOf(keyspace.ledger, ({ parts: [terminalId = ''], value }, { facts }) => {
     const { lastOrder, lastReceipt, lastInvoice = 0, lastAudit, auditHash } = value
@@ -54,7 +54,7 @@ export const auditLogNotes: NamedNote[] = [
     if (value.shift) facts.drawers.trays.set(terminalId, markText(value.shift))
   }),
 
-  // Keys come in the order of the records' numbers.
+  // Keys arrive in record number order.
   noteOf(keyspace.audit, function* (record, { facts, shared }) {
     const { key, parts, value, createRevision } = record
     const terminalId = shared(parts[0] ?? '')
@@ -99,7 +99,7 @@ export const auditLogNotes: NamedNote[] = [
     for (const text of [number, invoice?.number, ...receipts])
       if (text !== undefined) facts.numberRecords.set(text, { key, subject })
     for (const { repriced } of lines) if (repriced) facts.pricedByHand.add(byHandText(repriced))
-    // Where only later steps were lost, the sale has its record.
+    // If only later steps were lost, the sale still has its own record.
     if (status !== 'sold' || facts.sales.has(subject)) return
     const total = totalMinor - exchanges.reduce((sum, { differenceMinor }) => sum + differenceMinor, 0)
     noteSale(facts, subject, { key, terminalId: order.settledBy ?? order.terminalId, total })

@@ -2,10 +2,10 @@ import type { Settlement as StoredSettlement } from '#shared/drawers/settlement'
 import type { Stint } from '#shared/drawers/shift'
 import type { Signature } from '#shared/signing/signing'
 
-/** Amounts by name. What one key adds, another must take away again. */
+/** Amounts by name. Any amount that one key adds must be cancelled out by another. */
 export type AuditTotals = Record<string, number>
 
-/** A shift, closed or not, with the key that holds it. */
+/** An open or closed shift, with the key that stores it. */
 interface AuditShift {
   key: string
   number: number
@@ -30,39 +30,39 @@ interface AuditSettlement {
 }
 
 interface SigningFacts {
-  /** The number of the audit record that first set a terminal's device. */
+  /** The number of the audit record that first configured a terminal's signing device. */
   since: Map<string, number>
-  /** The receipts and Z reports since then, by the key that their signature has. */
+  /** The receipts and Z reports issued since then, indexed by the key of their signature. */
   papers: Map<string, { record: number; hash: string }>
   signatures: (Signature & { key: string; terminalId: string })[]
   lastCounters: Map<string, number>
 }
 
-/** What the rules need to know of drawers, shifts and postings. */
+/** The facts that the rules need about drawers, shifts and postings. */
 export interface DrawerFacts {
   last: { lastShift: number; lastMovement: number; lastZ: number; zHash: string }
-  /** The numbers that audit records leave out after a restore. `of` is `lastZ`, say, or a settlement's number. */
+  /** The numbers that audit records skip after a restore. `of` is, for example, `lastZ` or a settlement's number. */
   skipped: { of: string; from: number; to: number }[]
   shifts: AuditShift[]
   zReports: ZReport[]
-  /** `text` is what its audit record must say, if it has one of its own. `toOrganiser` is like `-500 EUR`. */
+  /** `text` is the expected content of the movement's audit record, if it has its own. `toPromoter` has the form `-500 EUR`. */
   movements: { key: string; number: number; text: string | undefined; toPromoter: string | undefined }[]
-  /** The shift that each ledger names, as `markText`; by terminal. */
+  /** The shift in each terminal's `ledger:` key, formatted by `markText` and indexed by terminal. */
   trays: Map<string, string>
   /** The running total of each terminal's last posting, by terminal and currency. */
   running: Map<string, number>
   /** The numbers of the audit records with a posting, by shift and terminal. */
   postedIn: Map<number, Map<string, number[]>>
-  /** By shift: its postings and movements, less its Z report. */
+  /** For each shift, its postings and movements minus its Z report. */
   shiftSums: Map<number, AuditTotals>
-  /** By the order's key: its postings, less its money. `null`: a step of it may lack its posting. */
+  /** For each order key, its postings minus its money. `null` means that one of its steps may have no posting. */
   orderSums: Map<string, AuditTotals | null>
-  /** What the audit trail says of movements, and the hashes of Z reports that it has. */
+  /** The movements and Z report hashes recorded in the audit trail. */
   movementRecords: { key: string; number: number | undefined; text: string }[]
   closedHashes: Set<string>
-  /** In the order of their keys. */
+  /** In key order. */
   settlements: AuditSettlement[]
-  /** The keys of the audit records that closed a settlement, by its hash. */
+  /** The key of the audit record that closed each settlement, by settlement hash. */
   settlementRecords: Map<string, string>
   signing: SigningFacts
 }

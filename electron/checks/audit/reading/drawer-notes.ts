@@ -10,7 +10,7 @@ import type { DrawerFacts } from './drawer-facts'
 import { type NamedNote, noteOf } from './notes'
 import { addTo, amountsIn, amountsReported, moneyPosted, sumOf, tallyOf, turnoverOf } from './sums'
 
-/** Notes what an audit record says of drawers and money. */
+/** Collects the drawer and money facts from an audit record. */
 export function noteCash(key: string, record: AuditRecord, facts: DrawerFacts): void {
   const { action, subject, posting, version, terminalId } = record
   const { from, to } = detailOf(record, 'drawer-numbers-skipped') ?? {}
@@ -22,7 +22,7 @@ export function noteCash(key: string, record: AuditRecord, facts: DrawerFacts): 
   const closed = detailOf(record, 'shift-closed')
   if (closed?.hash) facts.closedHashes.add(closed.hash)
   if (subject.startsWith(keyspace.order.prefix())) {
-    // Releases that name no version wrote no postings. Those of a sale that was brought back were lost.
+    // Releases that did not record a version wrote no postings, and a recovered sale's postings were lost.
     if (!version || isAction(action, 'brought-back')) facts.orderSums.set(subject, null)
     else addTo(facts.orderSums, subject, 1, posting ? moneyPosted(posting) : [])
   }
@@ -72,7 +72,7 @@ function noteShift(key: string, { number, drawer, day, state, stints }: Shift, f
   facts.shifts.push({ key, number, drawer, day, isOpen: state === 'open', stints })
 }
 
-/** Notes for drawers, movements, Z reports and settlements. */
+/** Collects facts from drawers, movements, Z reports and settlements. */
 export const drawerNotes: NamedNote[] = [
   noteOf(keyspace.series, ({ value }, { facts }) => {
     facts.drawers.last = value
@@ -98,7 +98,7 @@ export const drawerNotes: NamedNote[] = [
 
   noteOf(keyspace.movement, ({ key, value }, { facts: { drawers } }) => {
     const { number, kind, currency, from, to } = value
-    // The records of opening and closing stand for the movements that the till adds by itself.
+    // Movements that the till adds automatically are covered by the opening and closing records.
     const isRecorded = !['float', 'takings', 'other'].includes(kind)
     const text = isRecorded ? movementText({ ...value, from: from?.number, to: to?.number }) : undefined
     const toPromoter = kind === 'promoter' ? `${from ? '' : '-'}${value.amountMinor} ${currency}` : undefined

@@ -3,7 +3,7 @@ import { keyspace, type StoredShown, type StoredTerminal, slotPart } from '../..
 import { Evidence } from '../evidence'
 import { type DrawerFacts, noDrawerFacts } from './drawer-facts'
 
-/** What a line says of the place it is for. */
+/** The details of the place that a line is for. */
 export interface AuditTicketLine {
   eventId: string
   areaId: string
@@ -14,16 +14,16 @@ export interface AuditTicketLine {
 
 type AuditPlace = Pick<AuditTicketLine, 'eventId' | 'areaId' | 'slot'>
 
-/** A taken slot. A block has no owner unless it is kept for a lost sale; other claims name their owner's key. */
+/** A taken slot. A block has no owner unless it is kept for a lost sale. All other claims refer to their owner's key. */
 export type AuditClaim = AuditPlace & { leaseId: string | undefined; createRevision: number } & (
     | { state: 'block'; keptFor: string | undefined }
     | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
   )
 
-/** A basket or an order. `keeps` lists the lines whose places it owns now; their claims are in `claimState`. */
+/** A basket or an order. `keeps` lists the lines whose places it currently owns, and their claims are in `claimState`. */
 export interface AuditClaimOwner {
   key: string
-  /** For each line whose price was changed by hand: who approved it, and why. */
+  /** The approver and reason for each line whose price was changed manually. */
   byHand: readonly ByHand[]
   claimState: 'hold' | 'reservation' | 'sale'
   keeps: readonly AuditTicketLine[]
@@ -47,7 +47,7 @@ export interface AuditOrder extends AuditClaimOwner {
   terminalId: string
   buyer: string | undefined
   isListedWithoutEvent?: boolean | undefined
-  /** A file gave it prices, which need be in no price list. */
+  /** Whether it has imported prices, which need not appear in any price list. */
   hasOldPrices?: boolean
   startedAt: string
   totalMinor: number
@@ -56,18 +56,18 @@ export interface AuditOrder extends AuditClaimOwner {
   soldForMinor: number
   /** Payments less refunds; 0 until the order is sold. */
   keptMinor: number
-  /** All lines of the order, including those whose places it does not keep. */
+  /** All lines of the order, including those whose places it no longer owns. */
   lines: readonly AuditTicketLine[]
   /** Receipt numbers: each appears once for the payments, and once for each refund that carries it. */
   receipts: readonly string[]
-  /** The number of the invoice that it is on, paid or not. */
+  /** The number of the order's invoice, whether or not it has been paid. */
   invoice: string | undefined
   /** The steps carried out on the order. Its audit records must match them. */
   steps: readonly AuditStep[]
   operations: readonly string[]
-  /** Vouchers that it used. */
+  /** The vouchers that the order used. */
   vouchers: readonly string[]
-  /** Below zero where a card was credited. */
+  /** An amount is negative if the gift card was credited. */
   giftPayments: readonly { code: string; amountMinor: number }[]
 }
 
@@ -108,43 +108,43 @@ export interface SaleRecord {
 }
 
 /**
- * Only what the rules need to know of a keyspace at one revision, so that a million keys fit in memory. Maps are
+ * Only the facts that the rules need about a keyspace at one revision, so that a million keys fit in memory. Maps are
  * indexed by etcd key unless noted.
  */
 export interface Facts {
   /** The currency of each event, by its id. */
   events: Map<string, string>
   areas: Map<string, AuditArea>
-  /** The zone of each seat, and the seats that a wheelchair place replaces; both by slot. */
+  /** The zone of each seat, and the seats that each wheelchair space replaces. Both are indexed by slot. */
   sections: Map<string, { version: number; zones: Map<number, string>; insteadOf: Map<number, number[]> }>
   /** The key of the plan that an event is sold on, by the event's key. */
   eventPlans: Map<string, string>
-  /** The ids of the events whose guests are still being moved to a new plan. */
+  /** The ids of events whose customers are still being moved to a new plan. */
   moving: Set<string>
-  /** The key of the block that a move keeps for a guest, by the key of the claim that the guest still has. */
+  /** The key of the block that a move reserves for a customer, by the key of the customer's existing claim. */
   keptSeats: Map<string, string>
   /** The revision of each event's last move to another plan, by the event's key. */
   movedAt: Map<string, number>
-  /** The ids of the sections that each version of a layout names. */
+  /** The ids of the sections in each version of a layout. */
   plans: Map<string, { isDraft: boolean; sectionIds: string[] }>
   ticketTypes: Map<
     string,
     { eventId: string; areaId: string | undefined; zones: string[]; priceTypes: string[] }
   >
   claims: Map<string, AuditClaim>
-  /** How many places of an area are held, reserved, sold and blocked; by the area's key. */
+  /** The numbers of held, reserved, sold and blocked places, by area key. */
   taken: Map<string, [number, number, number, number]>
-  /** What terminals show at the same revision, where they were asked. */
+  /** The state that the terminals show at the same revision, if they were queried. */
   shown: readonly StoredShown[]
   /** In epoch milliseconds, by event. */
   eventStarts: Map<string, number>
   baskets: Map<string, AuditBasket>
   orders: Map<string, AuditOrder>
-  /** The keys of orders that were given up. */
+  /** The keys of abandoned orders. */
   tombstones: Set<string>
-  /** The keys of lost sales that nobody has decided about. */
+  /** The keys of lost sales that are still unresolved. */
   undecided: Set<string>
-  /** For what a restore has left open. `cash` is the orders' cash, by shift and currency. */
+  /** Used to find issues left unresolved by a restore. `cash` is the orders' cash, by shift and currency. */
   restore: {
     tills: StoredTerminal[]
     sales: string[]
@@ -161,9 +161,9 @@ export interface Facts {
   chains: Map<string, ChainEnd>
   /** By the key of the order that was sold. */
   sales: Map<string, SaleRecord[]>
-  /** The record that issued a number, and that record's subject; by printed number, such as `T01-R000003`. */
+  /** The record that issued each number, and that record's subject. Indexed by printed number, such as `T01-R000003`. */
   numberRecords: Map<string, { key: string; subject: string }>
-  /** Numbers that a terminal skipped after a restore because they are already printed; by terminal. */
+  /** For each terminal, the numbers that it skipped after a restore because they had already been printed. */
   skipped: Map<string, Skipped[]>
   /** Records of steps on orders, by key. */
   steps: Map<string, { subject: string; action: string; operationId: string }>
@@ -171,41 +171,41 @@ export interface Facts {
   pricedByHand: Set<string>
   pinsSet: Set<string>
   pinsLastTried: Set<string>
-  /** The hash of each closed month's lines by its key, and the audit records that closed a month. */
+  /** The hash of each closed month's lines, by month key, and the audit records that closed a month. */
   months: Map<string, string | undefined>
   monthRecords: { key: string; subject: string; hash: string | undefined }[]
   customersMade: Set<string>
-  /** Price types that a ticket type had once, by its key. */
+  /** The price types that have been removed from each ticket type, by ticket type key. */
   pricesRemoved: Map<string, string[]>
-  /** By key; only users with an email address, a PIN or wrong PIN tries. */
+  /** By key. Includes only users with an email address, a PIN or failed PIN attempts. */
   users: Map<string, AuditUser>
   /** The owner of each email address. */
   addresses: Map<string, string>
-  /** The keys that messages need in the outbox, each with its message's key, and the keys that are there. */
+  /** The outbox keys that should exist, each with its message's key, and the outbox keys actually found. */
   outbox: { needed: Map<string, string>; found: Set<string> }
-  /** Each end of a household's or a merge's link: its user's key, and that of the user whom it names. */
+  /** Each end of a household or merge link, with the key of its user and the key of the user it points to. */
   links: Map<string, { from: string; to: string; back: string }>
   /** The keys of erased customers that still have personal data. */
   halfErased: string[]
-  /** The key of the order, by the key that says when its invoice's address goes. */
+  /** Maps each key that schedules the erasure of an invoice address to its order's key. */
   keptInvoices: Map<string, string>
-  /** What each purchase says, as `purchaseText` puts it. */
+  /** The content of each purchase, formatted by `purchaseText`. */
   purchases: Map<string, string>
-  /** The id of the order that each wish was offered, by the wish's key. */
+  /** The id of the order offered to each waiting-list entry, by entry key. */
   offers: Map<string, string>
-  /** The ids of the orders that windows have left to the counter. */
+  /** The ids of the orders that kiosks have passed to the counter. */
   leftOrders: string[]
   /** The keys of the blocks that places were taken from, each with its event's id. */
   lent: Map<string, string>
-  /** The id of the order that each envelope and each blank ticket names, by key. */
+  /** The id of the order that each envelope or manual ticket refers to, by key. */
   papers: Map<string, string>
   /** By code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
   gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
-  /** The gift cards that paid orders have and did not give back. */
+  /** The gift cards that were sold in paid orders and not refunded. */
   giftsSold: { key: string; code: string; priceMinor: number }[]
   drawers: DrawerFacts
-  /** The ids of the imports that were taken back. */
+  /** The ids of imports that were undone. */
   importsTakenBack: string[]
   /** Expired leases that still have keys. */
   leasesOver: Set<string>
@@ -220,7 +220,7 @@ export interface ChainEnd {
   given: IssuedNumbers
 }
 
-/** A range of numbers of one kind, both ends included. */
+/** An inclusive range of numbers of one kind. */
 export interface Skipped {
   kind: keyof IssuedNumbers
   from: number
@@ -290,7 +290,7 @@ export function claimKeyOf({ eventId, areaId, slot }: AuditPlace): string {
   return keyspace.claim.key(eventId, areaId, slotPart(slot))
 }
 
-/** Whether a guest only still has this claim because the move that keeps another seat for them is not finished. */
+/** Whether this claim remains only because the customer's move to another seat is unfinished. */
 export function isLeaving({ keptSeats, claims, moving }: Facts, key: string, claim: AuditClaim): boolean {
   const block = claims.get(keptSeats.get(key) ?? '')
   const isOfOrder = claim.state === 'sale' || claim.state === 'reservation'
@@ -306,12 +306,12 @@ export function* ownersOf(facts: Facts): Generator<AuditClaimOwner> {
   yield* facts.orders.values()
 }
 
-/** The zone of the seat at a place of a seated area; undefined when there is no such seat, or no such section. */
+/** The zone of the seat at a slot in a seated area. Undefined if the seat or its section does not exist. */
 export function zoneAt(facts: Facts, area: AuditArea, slot: number): string | undefined {
   return area.kind === 'seated' ? facts.sections.get(area.sectionKey)?.zones.get(slot) : undefined
 }
 
-/** What a purchase must say of its order, in a form that can be compared. */
+/** The order details that a purchase must match, in a comparable form. */
 export function purchaseText(summary: {
   number: string
   status: string

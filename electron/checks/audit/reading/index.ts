@@ -25,8 +25,8 @@ const notes = new Map([
 ])
 
 /**
- * Reads values one after another, in the order of their keys, into `facts`.
- * @returns a function that takes the next value and yields the violations visible in that value alone.
+ * Reads values into `facts` one at a time, in key order.
+ * @returns a function that takes the next value and yields the violations detectable from that value alone
  */
 export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<AuditViolation> {
   const book = createNotebook(facts)
@@ -40,14 +40,14 @@ export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<AuditViola
     const read = { key, parts: kind.parts(key) ?? [], text, value: decoded.value, leaseId, createRevision }
     const wrong = [...violationsOf(valueRules, { ...read, kind })]
     yield* wrong
-    // Skip malformed keys: a claim under such a key is never looked up, so it claims nothing.
+    // Skip malformed keys. A claim under such a key is never looked up, so it has no effect.
     if (!wrong.some(({ rule }) => rule === 'key-form')) yield* notes.get(kind.name)?.(read, book) ?? []
   }
 }
 
 const takenAs = { hold: 0, reservation: 1, sale: 2, block: 3 } as const
 
-/** Counts every claim, even one that the rules cannot use: an unreadable claim takes its slot like a block. */
+/** Counts every claim, even one that the rules cannot use, because an unreadable claim occupies its slot like a block. */
 function noteTaken({ taken }: Facts, key: string, claim: Decoded<Claim>): void {
   const [eventId = '', areaId = ''] = keyspace.claim.parts(key) ?? []
   const areaKey = keyspace.area.key(eventId, areaId)

@@ -3,23 +3,23 @@ import type { AuditViolation } from '../rule'
 import type { Facts } from './facts'
 import type { DecodedRecord } from './read'
 
-/** The context of a note: the facts so far, and `shared`, which interns texts that recur in thousands of keys. */
+/** The context passed to a `Note`: the facts so far, and `shared`, which interns strings that recur in thousands of keys. */
 export interface Notebook {
   facts: Facts
   shared(text: string): string
 }
 
-/** Notes what the rules need of one value, and runs the checks that need the whole value. */
+/** Collects the facts that the rules need from one value, and runs the checks that need the whole value. */
 type FactCollector<Value> = (read: DecodedRecord<Value>, book: Notebook) => Iterable<AuditViolation> | undefined
 
-/** The note for a kind, by the kind's name. */
+/** A `Note` paired with the name of the kind it handles. */
 export type NamedNote = [kindName: string, note: FactCollector<unknown>]
 
 export function noteOf<Value>(
   kind: { name: string; decode(text: string): Decoded<Value> },
   note: FactCollector<Value>,
 ): NamedNote {
-  // The cast is safe: callers look a note up by its kind's name, and pass a value decoded by that kind.
+  // The cast is safe because callers look up a note by its kind's name, and pass a value decoded by that kind.
   return [kind.name, note as FactCollector<unknown>]
 }
 

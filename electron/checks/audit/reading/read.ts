@@ -1,4 +1,4 @@
-/** A value of its kind, as it was found. */
+/** A decoded value, as read from the keyspace. */
 export interface DecodedRecord<Value> {
   key: string
   /** The parts of the key, decoded. */

@@ -16,7 +16,7 @@ export const restoreNotes: NamedNote[] = [
   }),
 ]
 
-/** A sale that was brought back has no posting if its shift was lost, so only its order tells of the cash. */
+/** A recovered sale has no posting if its shift was lost, so its order is the only record of the cash. */
 export function noteShiftCash({ payments, refunds, currency }: Order, { restore: { cash } }: Facts): void {
   const moved = [...payments, ...refunds.map(refund => ({ ...refund, amountMinor: -refund.amountMinor }))]
   for (const { method, shift, receipt, amountMinor } of moved) {

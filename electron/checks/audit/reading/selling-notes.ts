@@ -8,7 +8,7 @@ import type { DecodedRecord } from './read'
 import { noteShiftCash } from './restore-notes'
 import { addTo, moneyOf } from './sums'
 
-/** Notes for the claims and their owners. */
+/** Collects facts from claims and their owners. */
 export const sellingNotes: NamedNote[] = [
   noteOf(keyspace.claim, ({ key, parts, value, leaseId, createRevision }, { facts, shared }) => {
     const [eventId = '', areaId = '', slot] = parts
@@ -68,9 +68,9 @@ export const sellingNotes: NamedNote[] = [
       noteShiftCash(value, book.facts)
       for (const { code, priceMinor, returnedIn } of value.status === 'sold' ? (value.goods ?? []) : [])
         if (code !== undefined && !returnedIn) book.facts.giftsSold.push({ key, code, priceMinor })
-      // The audit records come before the orders.
+      // Audit records are read before orders.
       const { orderSums } = book.facts.drawers
-      // Only the release that wrote an order in an unknown state can say what it has earned.
+      // For an order in an unknown state, only the release that wrote it can calculate its takings.
       if (value.status === 'other') orderSums.delete(key)
       if (orderSums.has(key)) addTo(orderSums, key, -1, moneyOf(value))
     }
@@ -87,7 +87,7 @@ function lineOf({ eventId, areaId, slot, ticketType, priceType }: TicketLine, { 
   }
 }
 
-/** In which state an order's claims are, or undefined when it keeps no places. */
+/** The state of an order's claims, or undefined if the order owns no places. */
 const claimStates: Record<StoredOrder['status'], AuditClaimOwner['claimState'] | undefined> = {
   paying: 'reservation',
   reserved: 'reservation',
@@ -138,7 +138,7 @@ function orderOf({ key, value, createRevision }: DecodedRecord<StoredOrder>, boo
   }
 }
 
-/** A step may lack its record only if a recovery follows it, whose own record is checked. */
+/** A step may be missing its record only if it is followed by a recovery, whose own record is checked. */
 function recordedSteps({ steps = [] }: StoredOrder) {
   const recovery = steps.findLastIndex(({ action }) => action === 'brought-back')
   return steps.filter(({ isRecordLost }, n) => !isRecordLost || n >= recovery)
@@ -177,8 +177,8 @@ function receiptsOf(moved: readonly { receipt?: string | undefined }[]): string[
 }
 
 /**
- * Amounts debited from gift cards; credits are negative. Combined with a device payment, a gift card is debited when
- * that payment begins, so pending amounts count.
+ * Amounts debited from gift cards, with credits negative. When combined with a card terminal payment, a gift card is
+ * debited as that payment begins, so pending amounts are included.
  */
 function giftPaymentsOf({ payments, refunds }: StoredOrder): AuditOrder['giftPayments'] {
   const taken = payments.filter(
@@ -201,6 +201,6 @@ function vouchersOf({ discounts, payments }: StoredOrder): string[] {
   ]
 }
 
-/** The key of a terminal's audit record: its number has ten digits. */
+/** The key of a terminal's audit record, with the number padded to ten digits. */
 const recordKeyOf = (terminalId: string, n: number) =>
   keyspace.audit.key(terminalId, String(n).padStart(10, '0'))

@@ -14,7 +14,7 @@ export const sumOf = (rows: readonly { amountMinor: number }[]): number =>
 export const turnoverOf = ({ tickets, goods, feesMinor }: PostingFigures): number =>
   sumOf(tickets) + sumOf(goods) + feesMinor
 
-/** Adds the amounts, `sign` times, to the sums of `id`. Sums that come to nothing are forgotten, to save memory. */
+/** Adds the amounts, multiplied by `sign`, to the totals for `id`. Totals that reach zero are dropped to save memory. */
 export function addTo<Id>(all: Map<Id, AuditTotals | null>, id: Id, sign: 1 | -1, amounts: NamedAmounts): void {
   if (all.get(id) === null) return
   const sums = all.get(id) ?? {}
@@ -22,7 +22,7 @@ export function addTo<Id>(all: Map<Id, AuditTotals | null>, id: Id, sign: 1 | -1
   all.set(id, Object.values(sums).some(amount => amount !== 0) ? sums : {})
 }
 
-/** The sums that did not come to nothing, as text. */
+/** The non-zero totals, as text. */
 export const restOf = (sums: AuditTotals | null | undefined): string =>
   Object.entries(sums ?? {})
     .flatMap(([name, amount]) => (amount === 0 ? [] : `${name}: ${amount}`))
@@ -61,7 +61,7 @@ const plainFigures = [
   'reprints',
 ] as const
 
-/** What a section of a Z report says. Its float is in no posting and no movement. */
+/** The amounts in a Z report section. Its float appears in no posting or movement. */
 export function* amountsReported(section: ShiftReportSection, floatMinor: number): NamedAmounts {
   const { currency, sellers, movements, expectedMinor = 0 } = section
   yield* amountsIn(section)
@@ -70,17 +70,20 @@ export function* amountsReported(section: ShiftReportSection, floatMinor: number
   yield [`${currency} expected`, expectedMinor - floatMinor]
 }
 
-/** What a posting says of its order's money. */
+/** An order's money according to a posting. */
 export function* moneyPosted(posting: PostingFigures): NamedAmounts {
   for (const { method, amountMinor } of posting.money) yield [method, amountMinor]
   yield ['rounding', posting.roundingMinor]
   yield ['turnover', turnoverOf(posting)]
 }
 
-/** The same, from the order. A charge that is due back is in the venue, and has bought nothing. */
+/**
+ * The same amounts according to the order. A charge awaiting refund is still held by the venue, but has not paid for
+ * anything.
+ */
 export function* moneyOf({ status, payments: every, refunds: all }: Order): NamedAmounts {
   const payments = every.filter(payment => !isElsewhere(payment))
-  // What a guest has left as a donation stays in the drawer, and in the turnover.
+  // A refund that the customer donated stays in the drawer and in the turnover.
   const refunds = all.filter(payment => payment.method !== 'donation')
   const taken = payments.filter(payment => payment.status === 'captured' || payment.status === 'refund-due')
   for (const { method, amountMinor, roundingMinor = 0 } of taken) {
@@ -91,7 +94,7 @@ export function* moneyOf({ status, payments: every, refunds: all }: Order): Name
     yield [method, -amountMinor - roundingMinor]
     yield ['rounding', -roundingMinor]
   }
-  // A deposit that the earlier system took becomes turnover here.
+  // A deposit taken by the previous system becomes turnover in this one.
   const used = every.filter(payment => payment.status === 'captured' && (payment.isDeposit || !isElsewhere(payment)))
   if (status === 'sold' || status === 'void') yield ['turnover', sumOf(used) - sumOf(refunds)]
 }

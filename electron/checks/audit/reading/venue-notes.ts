@@ -1,7 +1,7 @@
 import { keyspace, planKey } from '../../../data/keyspace'
 import { type NamedNote, noteOf } from './notes'
 
-/** What there is to sell. */
+/** Collects facts about what is on sale. */
 export const venueNotes: NamedNote[] = [
   noteOf(keyspace.event, ({ key, value }, { facts }) => {
     facts.events.set(value.eventId, value.currency)

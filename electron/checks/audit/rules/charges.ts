@@ -50,7 +50,7 @@ function taxIn(minor: bigint, basisPoints: bigint): bigint {
   return (2n * minor * basisPoints + whole) / (2n * whole)
 }
 
-/** Splits an amount in proportion to `costs`. The rest goes to the largest remainders; earlier parts win ties. */
+/** Splits an amount in proportion to `costs` by the largest remainder method. Earlier parts win ties. */
 function shared(amount: bigint, costs: readonly bigint[]): bigint[] {
   const whole = sum(costs)
   if (whole === 0n) return costs.map(() => 0n)

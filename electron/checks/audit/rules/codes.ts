@@ -3,7 +3,7 @@ import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
 import type { AuditRule } from '../rule'
 
-/** The states in which an order uses its voucher. A released order, or one without tickets, has returned that use. */
+/** The states in which an order counts as a use of its voucher. A released order, or one without tickets, no longer does. */
 const using = new Set(['paying', 'reserved', 'sold'])
 
 /** The amount that orders took from one code, and the keys of those orders. */

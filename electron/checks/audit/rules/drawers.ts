@@ -47,7 +47,7 @@ const zChain: AuditRule<Facts> = {
   name: 'z-chain',
   *findings({ drawers: { zReports, last, closedHashes, skipped } }) {
     const hashes = new Map([[0, ''], ...zReports.map(({ z, hash }): [number, string] => [z, hash])])
-    // After a restore, the chain goes on from the last report that the backup had.
+    // After a restore, the chain continues from the last report in the backup.
     for (const { from, to } of skipped.filter(({ of }) => of === 'lastZ').sort((a, b) => a.from - b.from)) {
       const before = hashes.get(from - 1)
       if (before !== undefined) hashes.set(to, before)

@@ -58,7 +58,7 @@ export const keyspaceRules = [
   terminalCounts,
 ]
 
-/** What each rule says in English, by its name. */
+/** The English description of each rule, by name. */
 export const sentences: ReadonlyMap<string, string> = new Map(
   [rawRules, valueRules, orderRules, linkRules, closingRules, entryRules, keyspaceRules].flatMap(rules =>
     rules.map(({ name }): [string, string] => [name, englishOf(coded.rule[name]())]),

@@ -6,7 +6,7 @@ import { violationsOf } from '../rule'
 import { leaseRules } from './leases'
 
 // etcd deletes a lease together with its keys, so a real cluster cannot be made to break this rule.
-it('finds baskets and holds on a lease that is over', () => {
+it('finds baskets and holds on an expired lease', () => {
   const facts = noFacts()
   const line = { eventId: 'e', areaId: 'a', slot: 7, ticketType: 't', priceType: 'adult' }
   for (const [basketId, leaseId] of [

@@ -68,7 +68,7 @@ const order = (fields: Partial<Order>): DecodedRecord<Order> => ({
 const brokenBy = (fields: Partial<Order>) =>
   [...violationsOf(moneyRules, order(fields))].map(({ rule, detail }) => `${rule}: ${detail}`)
 
-describe('the money of an order', () => {
+describe('an order’s money', () => {
   it.each<[what: string, fields: Partial<Order>]>([
     ['a sale paid in two parts', { payments: [payment(10_00), payment(30_00)] }],
     ['a sale after a payment that was declined', { payments: [payment(40_00, 'declined'), payment(40_00)] }],
@@ -131,7 +131,7 @@ describe('the money of an order', () => {
       { fees: [{ name: 'Counter', amountMinor: 1_00 }] },
       'order-total: its total is 4000, but its lines add up to 4100',
     ],
-  ])('does not for %s', (_, fields, broken) => {
+  ])('does not add up for %s', (_, fields, broken) => {
     expect(brokenBy(fields)).toEqual([broken])
   })
 })

@@ -21,10 +21,10 @@ const orderTotal: AuditRule<DecodedRecord<Order>> = {
   },
 }
 
-/** Why the payments do not fit the order's status, if they do not. `captured` and `returned` are in minor units. */
+/** Why the payments do not match the order's status, or undefined if they do. `captured` and `returned` are in minor units. */
 function whyNotPaid(order: Order, captured: number, returned: number): Message | undefined {
   const { status, totalMinor, refunds, goods = [] } = order
-  // A refund without tickets or goods comes from an exchange for cheaper ones, or is a deposit that was too high.
+  // A refund without tickets or goods comes from an exchange for cheaper tickets, or from an overpaid deposit.
   const returning = new Set([
     ...refunds.flatMap(one => (one.lines.length > 0 ? [one.operationId] : [])),
     ...goods.map(({ returnedIn }) => returnedIn),

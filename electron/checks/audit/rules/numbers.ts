@@ -6,12 +6,12 @@ import type { Facts, Skipped } from '../reading/facts'
 import type { DecodedRecord } from '../reading/read'
 import type { RuleFinding, AuditRule } from '../rule'
 
-/** `T03-000123`: the till, and the number of its order. */
+/** `T03-000123`: the till and its order number. */
 const orderNumberForm = /^(.+)-((?!0+$)\d{6,})$/
-/** `T03-R000123`: the till, and the number of its receipt. */
+/** `T03-R000123`: the till and its receipt number. */
 const receiptForm = /^(.+)-R((?!0+$)\d{6,})$/
 
-/** `T03-I000012`: the till, and the number of its invoice. */
+/** `T03-I000012`: the till and its invoice number. */
 const invoiceForm = /^(.+)-I((?!0+$)\d{6,})$/
 
 const orderNumber: AuditRule<DecodedRecord<Order>> = {
@@ -91,14 +91,14 @@ export const numberRules = [orderNumbers, receiptNumbers, invoiceNumbers]
 
 type AuditedSequences = Facts['allSequences'] extends Map<string, infer Value> ? Value : never
 
-/** A number with its order's key. Without a key: the skipped numbers from `from` to `n`. */
+/** A number with its order's key. If there is no key, it represents the skipped numbers from `from` to `n`. */
 interface IssuedNumberRange {
   from: number
   n: number
   key?: string
 }
 
-/** Numbers that terminals gave. */
+/** The numbers issued by terminals. */
 class Numbers {
   readonly #byTerminal = new Map<string, IssuedNumberRange[]>()
 
@@ -127,7 +127,7 @@ class Numbers {
   }
 }
 
-/** Where `given`, in ascending order, is not 1, 2, 3… `last`. `lastKey` is the key that holds `last`. */
+/** Finds where `given` (sorted ascending) deviates from 1, 2, 3… `last`. `lastKey` is the key that stores `last`. */
 export function* gapsIn(
   given: readonly IssuedNumberRange[],
   last: number,

@@ -7,16 +7,16 @@ import type { AuditRule } from '../rule'
 const areaOf = (facts: Facts, { eventId, areaId }: AuditClaim): AuditArea | undefined =>
   facts.areas.get(keyspace.area.key(eventId, areaId))
 
-/** The claims, without those of guests for whom an unfinished move keeps another seat. */
+/** All claims except those of customers who have another seat reserved by an unfinished move. */
 function* settledClaims(facts: Facts): Generator<[key: string, claim: AuditClaim]> {
   for (const [key, claim] of facts.claims) if (!isLeaving(facts, key, claim)) yield [key, claim]
 }
 
-/** A ticket keeps its type and price when a move gives its seat another zone, or gives it a seat of another zone. */
+/** A ticket keeps its type and price when a move changes its seat's zone or gives it a seat in another zone. */
 const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: AuditClaim) =>
   createRevision <= (movedAt.get(keyspace.event.key(eventId)) ?? 0)
 
-/** A lost sale may have been made on another plan than the one that it was brought back to. */
+/** A lost sale may have been made on a different plan from the one it was recovered onto. */
 const isBroughtBack = ({ orders }: Facts, owner: string) =>
   orders.get(owner)?.steps.some(({ action }) => isAction(action, 'brought-back')) ?? false
 
@@ -101,7 +101,7 @@ const keptSeat: AuditRule<Facts> = {
   },
 }
 
-/** Whether the section exists in the version that the area names. Otherwise its seats cannot be checked. */
+/** Whether the section exists in the version that the area refers to. Otherwise its seats cannot be checked. */
 function knowsSeats(facts: Facts, area: AuditArea & { kind: 'seated' }): boolean {
   return facts.sections.get(area.sectionKey)?.version === area.sectionVersion
 }

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto'
 
 /**
- * The hash that an audit record must have: SHA-256, in hex, over the record as JSON without `v`, `hash` and spaces,
- * with each object's names sorted by UTF-16 code units. It is computed from the stored text, and shares no code with
- * the writer.
- * @param unsealed further fields to leave out, for a Z report
+ * The expected hash of an audit record. It is the hex SHA-256 of the record's JSON without `v`, `hash` or spaces, with
+ * each object's keys sorted by UTF-16 code unit. It is computed from the stored text, and shares no code with the writer.
+ * @param unsealed additional fields to exclude, for a Z report
  */
 export function recordHash(text: string, unsealed: readonly string[] = []): string {
   const { v, hash, ...sealed } = JSON.parse(text) as Record<string, unknown>

@@ -40,7 +40,7 @@ const orderSteps: AuditRule<Facts> = {
     for (const { key, steps: said } of orders.values())
       for (const { recordKey, action, operationId } of said) {
         const record = steps.get(recordKey)
-        // The record of a split is that of the new reservation, whose id is the step's.
+        // A split is recorded by the new reservation, which has the same id as the step.
         const isTold = isAction(action, 'reservation-split')
           ? orders.has(keyspace.order.key(operationId))
           : record?.action === action && record.operationId === operationId

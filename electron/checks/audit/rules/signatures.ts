@@ -9,7 +9,7 @@ const signaturePaper: AuditRule<Facts> = {
   name: 'signature-paper',
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, record, hash } of signing.signatures) {
-      // A sale that is made while the device is being switched on may be signed too.
+      // A sale made while the device is being enabled may also be signed.
       if (record < (signing.since.get(terminalId) ?? 0)) continue
       const paper = signing.papers.get(key)
       if (paper?.record !== record || paper.hash !== hash)
@@ -22,7 +22,7 @@ const signatureValue: AuditRule<Facts> = {
   name: 'signature-value',
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, signed, at, hash } of signing.signatures) {
-      // Only its maker's key can check what a certified device has signed.
+      // A certified device's signature can be verified only with its manufacturer's key.
       if (!signed || (signed.hasLegalValue && !signed.serial.startsWith('STAND-IN-'))) continue
       const text = `STAND-IN-${terminalId}\n${signed.counter}\n${at}\n${hash}`
       if (signed.value !== createHash('sha256').update(text).digest('hex'))

@@ -19,7 +19,7 @@ export interface AuditTrailLink {
 /** Stands in for the predecessor of a chain's first record. */
 const noRecord: ChainEnd = { key: '', createRevision: 0, n: 0, hash: '', given: nothingGiven }
 
-/** The number that a record has in its key. */
+/** The record number in a record's key. */
 export const numberOf = ({ parts }: DecodedRecord<AuditRecord>) => Number(parts[1])
 
 const auditChain: AuditRule<AuditTrailLink> = {
@@ -87,7 +87,7 @@ const saleAudit: AuditRule<Facts> = {
   name: 'sale-audit',
   *findings({ orders, sales }) {
     for (const { key, status, soldBy, soldForMinor } of orders.values()) {
-      // An import records its transactions, and not each sale.
+      // An import writes audit records for its transactions, not for individual sales.
       if (status !== 'sold' || soldBy === tillElsewhere) continue
       const records = sales.get(key) ?? []
       const [first, ...more] = records

@@ -6,7 +6,7 @@ import type { AuditRule } from '../rule'
 /** A key that has not been checked yet. */
 export interface Raw {
   key: string
-  /** Undefined when the key is of no known kind. */
+  /** Undefined if the key's kind is unknown. */
   decoded: Decoded<unknown> | undefined
 }
 
@@ -27,7 +27,7 @@ const unreadableValue: AuditRule<Raw> = {
 /** Checked before a value is used. */
 export const rawRules = [unknownKey, unreadableValue]
 
-/** A value that can be read, and its kind. */
+/** A readable value and its kind. */
 export type AggregateRecord = DecodedRecord<unknown> & { kind: Aggregate }
 
 const keyForm: AuditRule<AggregateRecord> = {
@@ -54,7 +54,7 @@ const keyAndValue: AuditRule<AggregateRecord> = {
   },
 }
 
-/** Among claims, only holds do. */
+/** Whether a value expires with a lease. Holds are the only claims that do. */
 function endsByItself({ kind, value }: AggregateRecord): boolean {
   return kind.traits.onLease || (kind.name === 'claim' && (value as { state: string }).state === 'hold')
 }

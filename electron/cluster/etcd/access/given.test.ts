@@ -26,12 +26,12 @@ beforeAll(async () => {
   )
 })
 
-describe('how the cluster is reached', () => {
-  it('is not said, unless somebody says it', () => {
+describe('the cluster connection', () => {
+  it('is unset by default', () => {
     expect(givenAccess({}, {})).toEqual({ endpoints: [] })
   })
 
-  it('is said by flags, and where they are silent by the environment', () => {
+  it('comes from flags, falling back to the environment', () => {
     const environment = {
       TICKETCD_ENDPOINTS: 'https://other:2379',
       TICKETCD_CACERT: file('ca.pem'),
@@ -74,19 +74,19 @@ describe('how the cluster is reached', () => {
     [{ cert: file('till.pem'), key: file('other.key') }, /^--key: .* does not belong to this certificate\.$/],
     [{ cert: file('till.pem'), key: file('locked.key') }, /^--key: .* is protected by a passphrase/],
     [{ user: 'till' }, '--user needs a password, in TICKETCD_PASSWORD or by --password-file.'],
-  ])('refuses %j with a sentence', (flags, sentence) => {
+  ])('rejects %j with a readable message', (flags, sentence) => {
     const ask = () => givenAccess(flags, {})
     expect(ask).toThrow(AccessFailure)
     expect(ask).toThrow(sentence)
   })
 
-  it('takes a node behind the port of its scheme', () => {
+  it('accepts an endpoint on its scheme’s default port', () => {
     expect(givenAccess({ endpoints: 'https://etcd.example:443' }, {}).endpoints).toEqual([
       'https://etcd.example:443',
     ])
   })
 
-  it('names the variable where that was wrong', () => {
+  it('names the environment variable that has an invalid value', () => {
     expect(() => givenAccess({}, { TICKETCD_CACERT: file('none.pem') })).toThrow(/^TICKETCD_CACERT: the file/)
   })
 })

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { AccessFailure, type ClusterAccess, type Credentials } from './model'
 import { certificateProblem, keyProblem, type PemProblem } from './pem'
 
-/** The flags that say how a cluster is reached, as `parseArgs` takes them; the names are etcdctl's. */
+/** The cluster connection flags, in `parseArgs` format. The names match etcdctl's. */
 export const accessOptions = {
   endpoints: { type: 'string' },
   cacert: { type: 'string' },
@@ -13,7 +13,10 @@ export const accessOptions = {
   namespace: { type: 'string' },
 } as const
 
-/** Their `--help` text. There is no password flag, because every user of the computer can read flags. */
+/**
+ * The `--help` text for these flags. There is no password flag, because every user of the computer can see command-line
+ * arguments.
+ */
 export const accessHelp = `  --endpoints URLS   the cluster's client URLs, separated by commas (default: an embedded cluster)
   --cacert FILE      the CA certificate for its nodes (default: the CAs that this computer trusts)
   --cert FILE        this till's client certificate; give its private key with --key FILE
@@ -24,8 +27,8 @@ You can also set these as environment variables: TICKETCD_ENDPOINTS, TICKETCD_CA
 type AccessFlagValues = { readonly [name in keyof typeof accessOptions]?: string | boolean | undefined }
 
 /**
- * Reads how to reach the cluster from the flags, falling back to the environment. Files are read at once.
- * @throws AccessFailure that names the flag or the variable, and the file
+ * Reads the cluster connection settings from the flags, falling back to the environment. Files are read immediately.
+ * @throws AccessFailure naming the flag or variable, and the file
  */
 export function givenAccess(flags: AccessFlagValues, environment: NodeJS.ProcessEnv = process.env): ClusterAccess {
   const find = (name: keyof typeof accessOptions): SourcedSetting | undefined => {
@@ -119,7 +122,7 @@ function endpointsOf({ by, text }: SourcedSetting): string[] {
   })
 }
 
-/** Whether `text` is a URL of a node: `http` or `https`, a host and a port, and nothing else. */
+/** Whether `text` is a node URL: `http` or `https`, a host and a port, and nothing else. */
 export function isEndpoint(text: string): boolean {
   if (!URL.canParse(text)) return false
   const { protocol, username, pathname, search, hash } = new URL(text)

@@ -11,18 +11,18 @@ export interface Credentials {
 
 /** How a till reaches its cluster. */
 export interface ClusterAccess {
-  /** `http://host:port` or `https://host:port`; without any the till runs a cluster of its own. */
+  /** `http://host:port` or `https://host:port`. If empty, the till runs its own cluster. */
   endpoints: readonly string[]
   /** The prefix of every key. Default: the application's namespace. */
   namespace?: string | undefined
   credentials?: Credentials | undefined
   /** For an invited till: every address and name ever known for the computer that runs the nodes. */
   hosts?: readonly string[] | undefined
-  /** Where the venue's computers are the cluster: the subfolder of this one's node agent, which knows today's endpoints. */
+  /** If the venue's computers form the cluster, the subfolder of this computer's node agent, which has the current endpoints. */
   keeper?: string | undefined
 }
 
-/** The access settings are unusable. The message is a sentence that says what is wrong. */
+/** The access settings are unusable. The message explains why in one sentence. */
 export class AccessFailure extends Error {
   override readonly name = 'AccessFailure'
 }

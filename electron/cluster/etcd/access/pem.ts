@@ -1,14 +1,14 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 
-/** Why a text cannot serve as a certificate or a key. */
+/** Why a string is not a usable certificate or key. */
 export type PemProblem = 'not-a-certificate' | 'not-a-key' | 'key-has-passphrase' | 'not-its-key'
 
-/** @param pem one certificate or several, as in a file of authorities */
+/** @param pem one or more certificates, as in a CA bundle */
 export function certificateProblem(pem: string): PemProblem | undefined {
   return parsed(() => new X509Certificate(pem)) ? undefined : 'not-a-certificate'
 }
 
-/** @param certificate the certificate that the key must match; of several, the first */
+/** @param certificate the certificate that the key must match (the first, if there are several) */
 export function keyProblem(pem: string, certificate: string | undefined): PemProblem | undefined {
   if (/^-----BEGIN ENCRYPTED PRIVATE KEY-----|^Proc-Type: 4,ENCRYPTED/m.test(pem)) return 'key-has-passphrase'
   const key = parsed(() => createPrivateKey(pem))

@@ -42,7 +42,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const write = (connection: Connection, key: string, value = 'v') =>
   connection.txn({ compare: [], success: [put(key, value)] })
 
-/** A machine may be busy. */
+/** Allows for a busy machine. */
 const soon = { timeout: 30_000 }
 
 /** Every key, with its value. */
@@ -70,7 +70,7 @@ async function onSmallDisk(
 }
 
 describe('a snapshot', () => {
-  it('is a whole file that says what the cluster said, down to the revision', async () => {
+  it('is a complete file that matches the cluster, including its revision', async () => {
     const connection = (await workerCluster()).connection()
     await write(connection, 'a')
     const { revision } = await write(connection, 'b', 'x'.repeat(500_000))
@@ -91,7 +91,7 @@ describe('a snapshot', () => {
   })
 
   it.skipIf(!canMount)(
-    'is tried out also where somebody left what cannot be removed (only where a disk can be mounted)',
+    'is verified even if an earlier run left files that cannot be removed (only where a disk can be mounted)',
     async () => {
       const path = join(folder, 'one.db')
       await saveSnapshot((await workerCluster()).connection(), path)
@@ -112,7 +112,7 @@ describe('a snapshot', () => {
     },
   )
 
-  it('leaves nothing, and the file of before, when the way to the cluster is cut at every try', async () => {
+  it('leaves no partial file and keeps the previous one when the connection drops on every attempt', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     for (let n = 0; n < 8; n++) await write(connection, `k${n}`, 'x'.repeat(1_000_000))
@@ -127,7 +127,7 @@ describe('a snapshot', () => {
     expect(readdirSync(folder)).toEqual(['one.db'])
   })
 
-  it('begins anew when its node goes away once', async () => {
+  it('restarts if its node goes down once', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     for (let n = 0; n < 8; n++) await write(connection, `k${n}`, 'x'.repeat(1_000_000))
@@ -139,14 +139,14 @@ describe('a snapshot', () => {
     expect(await checkSnapshot(path)).toBe(bytes)
   })
 
-  it('says that its folder is not there', async () => {
+  it('reports a missing folder', async () => {
     const connection = (await workerCluster()).connection()
     const saving = saveSnapshot(connection, join(folder, 'nowhere', 'one.db'))
     await expect(saving).rejects.toMatchObject({ name: 'BackupFailure', reason: 'missing' })
   })
 
   it.skipIf(!canMount)(
-    'says that the disk is full, and gives back the room it took (only where a disk can be mounted)',
+    'reports a full disk, and frees the space it used (only where a disk can be mounted)',
     async () => {
       const connection = (await workerCluster()).connection()
       await write(connection, 'big', 'x'.repeat(1_000_000))
@@ -159,7 +159,7 @@ describe('a snapshot', () => {
 })
 
 describe('a file', () => {
-  it('with one flipped bit is damaged, wherever it is', async () => {
+  it('is reported as damaged if any one bit is flipped', async () => {
     const path = join(folder, 'one.db')
     const bytes = await saveSnapshot((await workerCluster()).connection(), path)
     const whole = readFileSync(path)
@@ -173,7 +173,7 @@ describe('a file', () => {
     await expect(checkSnapshot(path)).rejects.toMatchObject({ reason: 'damaged' })
   })
 
-  it('that never was a backup is told from a damaged one', async () => {
+  it('that is not a backup is distinguished from a damaged backup', async () => {
     const path = join(folder, 'letter.txt')
     for (const text of ['', 'Dear Sir or Madam, '.repeat(1_000)]) {
       writeFileSync(path, text)
@@ -183,7 +183,7 @@ describe('a file', () => {
 })
 
 describe('restoring', () => {
-  it('says what to install where etcd came without its tool', async () => {
+  it('explains what to install if etcd came without its restore tool', async () => {
     const [path, before] = [join(folder, 'etcd'), process.env.PATH]
     process.env.PATH = folder
     try {
@@ -196,7 +196,7 @@ describe('restoring', () => {
     }
   })
 
-  it('takes three nodes back on their own ports, and who followed them sees it as another cluster', async () => {
+  it('restores three nodes on their original ports, and existing clients see a different cluster', async () => {
     const dataDir = join(folder, 'data')
     const cluster = await startRestartable(() => startLocalCluster({ dataDir, nodes: 3, binary, log }))
     const { endpoints } = cluster
@@ -249,7 +249,7 @@ describe('restoring', () => {
     }
   })
 
-  it('gives no revision of one restore to the next one of the same backup', async () => {
+  it('never reuses a revision between two restores of the same backup', async () => {
     const dataDir = join(folder, 'data')
     const cluster = await startRestartable(() => startLocalCluster({ dataDir, nodes: 1, binary, log }))
     const connection = connect({ endpoints: cluster.endpoints, namespace: 'x/', seed: 'T01', log })
@@ -308,7 +308,7 @@ describe('restoring', () => {
   }
   const asBefore = ['cluster.json', 'etcd']
 
-  it('has the cluster of before back when the restored one does not start', async () => {
+  it('rolls back to the previous cluster if the restored one does not start', async () => {
     await using data = await prepared()
     const { dataDir, cluster, connection, named } = data
     truncateSync(join(named('etcd-restored-'), 'node-1', 'data', 'member', 'snap', 'db'), 5_000)
@@ -320,7 +320,7 @@ describe('restoring', () => {
     expect(cluster.undone).toBeUndefined()
   })
 
-  it('has the cluster of before back, wherever the process that restored was killed', async () => {
+  it('rolls back to the previous cluster, at whatever point the restoring process was killed', async () => {
     await using data = await prepared()
     const { dataDir, cluster, connection, named } = data
     await cluster.stop()
@@ -354,7 +354,7 @@ describe('restoring', () => {
   })
 
   it.skipIf(!canMount)(
-    'says that there is no room for it, and leaves nothing (only where a disk can be mounted)',
+    'reports insufficient space, and leaves nothing behind (only where a disk can be mounted)',
     async () => {
       const path = join(folder, 'one.db')
       await saveSnapshot((await workerCluster()).connection(), path)

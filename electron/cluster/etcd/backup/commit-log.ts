@@ -51,7 +51,7 @@ export async function commitLog(dataPath: string): Promise<number> {
   return index
 }
 
-/** The records up to the first that a power cut has torn. Each checksum goes on from the one before. */
+/** Yields the records up to the first one torn by a power cut. Each checksum continues from the previous one. */
 function* soundRecords(segment: Buffer) {
   for (let at = 0, sum = 0; at + 8 <= segment.length; ) {
     const length = segment.readUInt32LE(at)
@@ -66,7 +66,7 @@ function* soundRecords(segment: Buffer) {
   }
 }
 
-/** A number in protobuf's encoding. */
+/** Encodes a numeric protobuf field. */
 function field(number: number, value: number): number[] {
   const bytes = [number << 3]
   let rest = value
@@ -74,7 +74,7 @@ function field(number: number, value: number): number[] {
   return [...bytes, rest]
 }
 
-/** CRC-32C, which Node does not have. */
+/** The lookup table for CRC-32C, which Node does not provide. */
 const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   let value = byte
   for (let bit = 0; bit < 8; bit++) value = value & 1 ? 0x82f63b78 ^ (value >>> 1) : value >>> 1

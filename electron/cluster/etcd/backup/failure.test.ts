@@ -5,7 +5,7 @@ import { messageIn } from '#shared/languages/coded'
 import { wordedIn } from '#shared/languages/wording'
 import { fileFailure } from './failure'
 
-it('says in English for the log, and in German for a screen, that a backup is missing', async () => {
+it('reports a missing backup in English for the log and in German for the screen', async () => {
   const path = '/no/such/backup.db'
   const failure = await readFile(path).catch(error => fileFailure(path, error))
   expect(failure).toMatchObject({ reason: 'missing', message: `${path} does not exist.` })

@@ -23,9 +23,9 @@ interface NodeCopyOptions {
 }
 
 /**
- * Writes a stopped node's data to a snapshot, with every entry of its log. The node's own data is not changed.
+ * Writes a stopped node's data to a snapshot, including every entry in its log. The node's own data is not changed.
  * @param dataPath the node's `data-dir`
- * @throws BackupFailure `full`…, or an Error where the data does not start
+ * @throws BackupFailure `full`…, or an Error if a node cannot start from the data
  */
 export async function snapshotNode(dataPath: string, path: string, options: NodeCopyOptions): Promise<void> {
   const home = await mkdtemp(join(dirname(path), 'node-'))
@@ -59,10 +59,10 @@ async function applyLog(home: string, index: number, { binary, log }: NodeCopyOp
     'listen-metrics-urls': metrics,
     'enable-grpc-gateway': false,
     'quota-backend-bytes': -1,
-    // It must not ask the other members for their votes.
+    // The node must not request votes from the other members.
     'election-timeout': 50_000,
     'initial-election-tick-advance': false,
-    // What it has applied is in the file at once.
+    // Write each applied entry to the file immediately.
     'backend-batch-limit': 1,
   }
   const node = {

@@ -26,12 +26,12 @@ import { checkSnapshot } from './snapshot-file'
  */
 const plan = z.object({
   v: z.literal(1),
-  /** Only this process carries out the plan. A later process undoes it, having nobody to report success to. */
+  /** Only this process carries out the plan. A later process rolls it back, because it has no caller to report success to. */
   by: z.object({ pid: z.number(), startedAt: z.string() }),
   token: z.string().min(1),
   tokenBefore: z.string().min(1),
   ready: z.string().regex(/^[\w-]+$/),
-  /** Absent: there was no cluster. */
+  /** Absent if there was no cluster. */
   aside: z
     .string()
     .regex(/^[\w-]+$/)
@@ -48,16 +48,16 @@ const nodesOfNew = 3
 
 const planPath = (dataDir: string) => join(dataDir, 'restore-plan.json')
 const untoldPath = (dataDir: string) => join(dataDir, 'restore-untold.json')
-/** Each try has its own folder: the restore tool of a killed application may still be writing to the previous one. */
+/** Each attempt has its own folder, because the restore tool of a killed application may still be writing to the previous one. */
 const readyPrefix = 'etcd-restored-'
 const currentPath = (dataDir: string) => join(dataDir, 'etcd')
 
 /**
- * Builds a replacement cluster from a snapshot, while the data folder's current cluster may keep running. The
- * replacement takes over the next time this process starts the cluster.
+ * Builds a replacement cluster from a snapshot. The data folder's current cluster may keep running. The replacement takes
+ * over the next time this process starts the cluster.
  * @param options.revision the snapshot's revision
  * @param options.seen the highest known revision of the current cluster
- * @param options.at the time in the name of the folder that the current data moves to
+ * @param options.at the timestamp used to name the folder that the current data moves to
  * @param options.owed given that folder, returns the data that `settleOwed` delivers to the new cluster
  * @returns that folder, if there is current data; the data is never deleted
  * @throws BackupFailure
@@ -103,7 +103,7 @@ export async function prepareReplacement(
 /**
  * Starts a data folder's cluster, or the replacement that this process prepared. If the replacement does not start, or
  * was left by a killed process, the previous cluster is put back.
- * @param start gets the reason where a replacement was undone
+ * @param start receives the reason if a replacement was rolled back
  * @throws LocalClusterFailure `in-use`, `data-folder`, and whatever `start` throws
  */
 export async function startReplaced<T extends { stop(): Promise<void> }>(
@@ -144,8 +144,8 @@ async function replace(dataDir: string, { ready, aside, token }: ClusterReplacem
 }
 
 /**
- * Undoes a replacement, however far it got. After a power cut at any step, the next start continues from there.
- * @returns whether there was a replacement to undo, and a previous cluster
+ * Rolls back a replacement, however far it got. After a power cut at any step, the next start resumes the rollback.
+ * @returns whether there was both a replacement to roll back and a previous cluster
  * @throws LocalClusterFailure `in-use`, `data-folder`
  */
 export async function undoReplacement(dataDir: string, log: Log): Promise<boolean> {
@@ -187,20 +187,20 @@ async function removeReady(dataDir: string): Promise<boolean> {
 }
 
 /**
- * Calls `tell` with the data still owed to a restored cluster, if any, including data left by a killed process. `tell`
- * must be idempotent: it is called again if the process is killed midway.
- * @throws LocalClusterFailure `data-folder`, and whatever `tell` throws: then it stays owed
+ * Calls `tell` with any data still to be delivered to a restored cluster, including data left by a killed process. `tell`
+ * must be idempotent, because it is called again if the process is killed midway.
+ * @throws LocalClusterFailure `data-folder`, and whatever `tell` throws, in which case the data stays pending
  */
 export async function settleOwed(dataDir: string, tell: (owed: unknown) => Promise<unknown>): Promise<void> {
   const path = untoldPath(dataDir)
   const untold = await read(path, debt)
   if (!untold) return
   await tell(untold.owed)
-  // Another restore may have finished meanwhile.
+  // Another restore may have finished in the meantime.
   if ((await read(path, debt))?.token === untold.token) await rm(path, { force: true })
 }
 
-/** Leaves data for `settleOwed`, after a cluster with this token was made in another way. */
+/** Stores data for `settleOwed` after a cluster with this token was created by other means. */
 export const owe = (dataDir: string, token: string, owed: unknown): Promise<void> =>
   writeWhole(untoldPath(dataDir), JSON.stringify({ v: 1, token, owed }))
 
@@ -212,7 +212,7 @@ async function read<T>(path: string, shape: z.ZodType<T>): Promise<T | undefined
   }
 }
 
-/** Closes the plan durably: if a power cut brought it back, it would undo a cluster that already has new sales. */
+/** Closes the plan durably. If the plan reappeared after a power cut, it would roll back a cluster that already has new sales. */
 async function closePlan(dataDir: string, owed?: unknown): Promise<void> {
   const path = planPath(dataDir)
   await (owed === undefined ? rm(path) : rename(path, untoldPath(dataDir)))

@@ -18,7 +18,7 @@ const logBytes = 64 * 1024 * 1024
 /** Enough for the largest store on a slow disk. */
 const patienceMs = 30 * 60_000
 
-/** @throws BackupFailure `no-tool` with what to install */
+/** @throws BackupFailure `no-tool`, with installation instructions */
 export async function findRestoreTool({ path, version }: EtcdBinary): Promise<string> {
   const tool = await findOnPath(toolName, [dirname(path), process.env.PATH].join(delimiter))
   if (tool) return tool
@@ -59,7 +59,7 @@ export function restoreArguments(
 }
 
 /**
- * Makes the data of each member of `cluster` from a snapshot, each in its folder under `folder`.
+ * Restores the data for each member of `cluster` from a snapshot, into its own subfolder of `folder`.
  * @throws BackupFailure, LocalClusterFailure `etcd-unfit`
  */
 export async function restoreMembers(

@@ -8,7 +8,7 @@ import { beginsLikeDatabase } from '../local/database-file'
 import { ClusterFailure, type Connection } from '../model'
 import { BackupFailure, fileFailure } from './failure'
 
-/** What etcd puts at the end of a snapshot: the SHA-256 of all that is before it. */
+/** etcd ends a snapshot with the SHA-256 of everything before it. */
 const sumBytes = 32
 
 /** Sync after this many bytes. Otherwise a slow disk would seem to hang in the final sync. */
@@ -21,11 +21,11 @@ const afterCutOff = { maxAttempts: 6, backoff: new ConstantBackoff(2_000) }
 export const draftSuffix = '.part'
 
 /**
- * Writes everything the cluster has to a file: whole and checked, or not at all. A file of this name is replaced.
- * If its node stops halfway, as when room is made, it begins anew at a node that answers.
+ * Writes a full, verified snapshot of the cluster to a file atomically, replacing any existing file. If the node stops
+ * partway through, for example while space is being reclaimed, the snapshot restarts on a reachable node.
  * @param onProgress called with the bytes written and the total
- * @returns its size in bytes
- * @throws BackupFailure `missing`, `denied`, `full`, `damaged`; ClusterFailure when the cluster stops answering
+ * @returns the file's size in bytes
+ * @throws BackupFailure `missing`, `denied`, `full`, `damaged`; ClusterFailure if the cluster becomes unreachable
  */
 export async function saveSnapshot(
   connection: Pick<Connection, 'snapshot'>,

@@ -23,13 +23,13 @@ export interface ThrowAwayOptions {
 
 const folderPrefix = 'ticketcd-backup-'
 
-/** Ignores errors, such as on another user's folder: a leftover does no harm. */
+/** Ignores errors, such as failing to delete another user's folder. Leftovers are harmless. */
 const remove = (path: string) => rm(path, { recursive: true, force: true }).catch(() => {})
 
 /** A folder named after this process. If the process is killed, `removeLeftCopies` removes it. */
 export const temporaryFolder = () => mkdtemp(join(tmpdir(), `${folderPrefix}${process.pid}-`))
 
-/** Removes what killed processes left. */
+/** Removes the temporary folders left behind by killed processes. */
 export async function removeLeftCopies(): Promise<void> {
   for (const name of await readdir(tmpdir())) {
     const pid = name.startsWith(folderPrefix) && Number.parseInt(name.slice(folderPrefix.length), 10)
@@ -37,7 +37,7 @@ export async function removeLeftCopies(): Promise<void> {
   }
 }
 
-/** Tries without credentials, then with them: the backup may be older than the cluster's users. */
+/** Connects without credentials first, then with them, because the backup may predate the cluster's users. */
 async function enter(copy: ConnectOptions, credentials: Credentials | undefined): Promise<Connection> {
   for (const shown of [undefined, credentials]) {
     const connection = connect({ ...copy, credentials: shown })
@@ -53,8 +53,8 @@ async function enter(copy: ConnectOptions, credentials: Credentials | undefined)
 }
 
 /**
- * Runs a temporary one-node cluster on the data that `fill` writes, and deletes it after `work`.
- * @param fill gets the cluster's description, and the parent folder of the nodes' folders
+ * Runs a temporary single-node cluster on the data that `fill` writes, and deletes it when `work` finishes.
+ * @param fill receives the cluster's description and the parent folder of the node folders
  * @throws LocalClusterFailure, ClusterFailure, BackupFailure, and whatever `fill` and `work` throw
  */
 export async function withThrowAway<T>(

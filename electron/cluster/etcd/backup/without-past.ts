@@ -2,8 +2,9 @@ import { ClusterFailure, type Connection } from '../model'
 import { saveSnapshot } from './snapshot-file'
 
 /**
- * Saves a temporary cluster without earlier values and free pages, in which a plain snapshot still has what was deleted.
- * @returns the revision that the cluster had before; leases that run out meanwhile raise it
+ * Compacts and defragments a temporary cluster, then saves a snapshot of it. A plain snapshot would still contain deleted
+ * data in old revisions and free pages.
+ * @returns the cluster's revision before saving; leases that expire during the save increase the revision
  */
 export async function saveWithoutPast(copy: Connection, path: string): Promise<number> {
   const { revision } = await copy.range('', '\0', { countOnly: true })

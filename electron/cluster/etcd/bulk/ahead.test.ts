@@ -13,8 +13,8 @@ async function untilIdle() {
   for (let turn = 0; turn < 20; turn++) await idle()
 }
 
-describe('drawing ahead', () => {
-  it('gives every item once, in order, and then ends for good', async () => {
+describe('prefetching', () => {
+  it('yields every item once, in order, and then stays finished', async () => {
     const items = drawnAhead(counting(10), 3)
     const taken: number[] = []
     for (let item = items.next(); !item.done; item = items.next()) {
@@ -26,7 +26,7 @@ describe('drawing ahead', () => {
     expect(items.next().done).toBe(true)
   })
 
-  it('draws nothing before the first is asked for, then as many as it may while nobody asks', async () => {
+  it('fetches nothing until the first item is requested, then prefetches up to the limit while idle', async () => {
     const drawn: number[] = []
     const items = drawnAhead(counting(10, drawn), 3)
     await untilIdle()
@@ -40,7 +40,7 @@ describe('drawing ahead', () => {
     expect(drawn).toEqual([0, 1, 2, 3, 4])
   })
 
-  it('throws what went wrong at its place, not before', async () => {
+  it('throws an error only when the caller reaches the failed item', async () => {
     const failing = function* () {
       yield 1
       yield 2

@@ -1,6 +1,6 @@
 /**
- * Prefetches up to `count` items, one at a time while the process is idle. So the next batch is built while the process
- * waits for an answer anyway.
+ * Prefetches up to `count` items, one at a time, while the process is idle. This lets the next batch be built while
+ * waiting for a response.
  */
 export function drawnAhead<T>(items: Iterator<T>, count: number): Pick<Iterator<T>, 'next'> {
   const ready: (() => IteratorResult<T>)[] = []

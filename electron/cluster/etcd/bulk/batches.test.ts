@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { batchesOf } from './batches'
 
 describe('batches', () => {
-  it('hold every entry once, in order, and never more keys than asked', () => {
+  it('contain every entry once, in order, and never exceed the key limit', () => {
     fc.assert(
       fc.property(fc.nat(2_000), fc.integer({ min: 1, max: 128 }), (count, maxKeys) => {
         const entries = Array.from({ length: count }, (_, n) => ({ key: `k${n}`, value: 'v' }))
@@ -15,7 +15,7 @@ describe('batches', () => {
     )
   })
 
-  it('stay below what etcd takes in one request, counted in bytes', () => {
+  it('stay below etcd’s request size limit, measured in bytes', () => {
     const value = 'ü'.repeat(100_000)
     const batches = [
       ...batchesOf(
@@ -26,7 +26,7 @@ describe('batches', () => {
     expect(batches.map(batch => batch.length)).toEqual([4, 4, 2])
   })
 
-  it('give an entry that is too large by itself a batch of its own', () => {
+  it('put an oversized entry in a batch of its own', () => {
     const large = { key: 'large', value: 'x'.repeat(1_200_000) }
     const small = { key: 'small', value: 'x' }
     expect([...batchesOf([small, large, small], 128)]).toEqual([[small], [large], [small]])

@@ -4,12 +4,12 @@ export interface BulkEntry {
   value: string
 }
 
-/** etcd takes 1.5 MiB a request; every key is also named in a compare. */
+/** etcd accepts 1.5 MiB per request, and each key also appears in a compare. */
 const maxBatchBytes = 1_000_000
 
 /**
- * Cuts a stream into what one transaction carries: at most `maxKeys` entries and about a megabyte. The same stream is
- * always cut at the same places.
+ * Splits a stream into batches that fit in one transaction: at most `maxKeys` entries and about a megabyte. The same
+ * stream is always split at the same points.
  */
 export function* batchesOf(entries: Iterable<BulkEntry>, maxKeys: number): Generator<BulkEntry[]> {
   let batch: BulkEntry[] = []

@@ -20,7 +20,7 @@ async function stored(connection: Connection): Promise<KeyValue[]> {
   return all
 }
 
-/** Every entry is there, and was written exactly once. */
+/** Asserts that every entry exists and was written exactly once. */
 async function expectWrittenOnce(connection: Connection, expected: readonly BulkEntry[]) {
   const found = await stored(connection)
   expect(found.map(({ key, value }) => ({ key, value }))).toEqual(expected)
@@ -28,7 +28,7 @@ async function expectWrittenOnce(connection: Connection, expected: readonly Bulk
 }
 
 describe('writing many keys', () => {
-  it('creates each of them once', async () => {
+  it('creates each key once', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     const result = await writeAll({ connection, entries: entries(1_000) })
@@ -36,7 +36,7 @@ describe('writing many keys', () => {
     await expectWrittenOnce(connection, entries(1_000))
   })
 
-  it('neither loses nor doubles one when connections break and answers are lost', async () => {
+  it('neither loses nor duplicates a key when connections drop and responses are lost', async () => {
     const cluster = await workerCluster()
     const direct = cluster.connection()
     await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
@@ -62,12 +62,12 @@ describe('writing many keys', () => {
     await faults
 
     expect(result).toMatchObject({ outcome: 'complete', keys: all.length })
-    // Batches whose answer was lost were found when they were sent again.
+    // Batches whose response was lost were found to exist already when they were resent.
     expect(result.written).toBeLessThan(all.length)
     await expectWrittenOnce(direct, all)
   })
 
-  it('writes nothing at all where somebody else has a key of its first batch', async () => {
+  it('writes nothing if another writer owns a key in the first batch', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     await connection.txn({ compare: [], success: [put('item:000100', 'somebody else’s')] })
@@ -77,7 +77,7 @@ describe('writing many keys', () => {
     expect(found.map(({ value }) => value)).toEqual(['somebody else’s'])
   })
 
-  it('stops at a batch that is there with other values', async () => {
+  it('stops at a batch that already exists with different values', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     await connection.txn({ compare: [], success: [put('item:000256', 'somebody else’s')] })
@@ -87,7 +87,7 @@ describe('writing many keys', () => {
     expect(await connection.get('item:000257')).toBeUndefined()
   })
 
-  it('goes on where a stopped run was, and ends with the same keys', async () => {
+  it('resumes an interrupted run and ends up with the same keys', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     const all = entries(10_000)
@@ -109,7 +109,7 @@ describe('writing many keys', () => {
     await expectWrittenOnce(connection, all)
   })
 
-  it('finds what is there when the marker was lost too', async () => {
+  it('detects the existing keys even if the marker was lost', async () => {
     const cluster = await workerCluster()
     const connection = cluster.connection()
     await writeAll({ connection, entries: entries(500) })

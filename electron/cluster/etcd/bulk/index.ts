@@ -12,7 +12,7 @@ export { sendUntilAnswered } from './patient'
 const operationsPerTxn = 128
 const txnsInFlight = 8
 
-/** A compared key already exists and belongs to another writer, so nothing of its batch was written. */
+/** A compared key already exists and belongs to another writer, so none of its batch was written. */
 export class KeyTaken extends Error {
   override readonly name = 'KeyTaken'
   constructor(readonly key: string) {
@@ -22,13 +22,16 @@ export class KeyTaken extends Error {
 
 export interface BulkOptions {
   connection: Connection
-  /** No key may repeat. A resumed run must pass exactly the same stream. */
+  /** Keys must be unique. A resumed run must pass exactly the same stream. */
   entries: Iterable<BulkEntry>
-  /** A key, written with the batches, that counts the leading batches known to be stored. The caller deletes it. */
+  /**
+   * A progress key, written with the batches, that records how many consecutive batches from the start are known to be
+   * stored. The caller deletes it.
+   */
   marker?: { key: string; encode(batchesDone: number): string } | undefined
-  /** From the marker of an earlier run: this many batches are skipped. */
+  /** The number of batches to skip, read from the marker of an earlier run. */
   batchesDone?: number
-  /** Stops taking new batches; those on their way are waited for. */
+  /** Aborting stops new batches from being sent, and waits for those in flight. */
   signal?: AbortSignal | undefined
   /** Called after each batch with the number of keys stored so far, earlier runs included. */
   onProgress?(keys: number): void
@@ -38,17 +41,17 @@ export interface BulkResult {
   outcome: 'complete' | 'stopped'
   /** Keys written by this run. The others already had the same value, or were skipped. */
   written: number
-  /** All keys of the stream that are there now. */
+  /** The number of the stream's keys that now exist. */
   keys: number
 }
 
 /**
- * Creates many keys, in transactions of 128 operations with eight in flight. A batch is atomic, so each transaction
- * only checks that its first key is absent. This makes it safe to resend a batch after a lost answer or a stopped run,
- * and a late copy does nothing. The first batch is sent alone and checks all its keys, to prove that no other writer
- * owns the stream. Checking all keys of all batches would cost a fifth of the speed.
+ * Creates many keys, in transactions of 128 operations with eight in flight. A batch is atomic, so each transaction only
+ * checks that its first key is absent. This makes it safe to resend a batch after a lost response or an interrupted run,
+ * and a late duplicate has no effect. The first batch is sent alone and checks all its keys, to prove that no other
+ * writer owns the stream. Checking every key in every batch would cut throughput by a fifth.
  * @param options.entries keys that no other writer creates once the keys of the first batch exist
- * @throws KeyTaken, or ClusterFailure when the cluster refuses or stays away for about a minute.
+ * @throws KeyTaken, or ClusterFailure if the cluster rejects a write or is unreachable for about a minute.
  */
 export async function writeAll(options: BulkOptions): Promise<BulkResult> {
   const { connection, marker, batchesDone = 0, signal, onProgress } = options
@@ -116,13 +119,13 @@ async function create(
   return create(connection, batch, compared, note)
 }
 
-/** Items with their place in the stream. */
+/** Pairs each item with its index in the stream. */
 function* numbered<T>(items: Iterable<T>): Generator<[number, T]> {
   let index = 0
   for (const item of items) yield [index++, item]
 }
 
-/** Counts how many batches from the start are complete, whatever order they complete in. */
+/** Counts the consecutive batches completed from the start, even if they complete out of order. */
 function completedRun(from: number): { add(batchNumber: number): void; count(): number } {
   const ahead = new Set<number>()
   let count = from

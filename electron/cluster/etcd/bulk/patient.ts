@@ -1,13 +1,13 @@
 import { ExponentialBackoff, handleWhen, retry } from 'cockatiel'
 import { ClusterFailure, type Connection, type Txn, type TxnResult } from '../model'
 
-/** Together with the connection's wait in each try, this rides out about a minute without a quorum. */
+/** Combined with the connection's own wait on each attempt, this rides out about a minute without a quorum. */
 const maxAttempts = 20
 
-/** Bulk transactions are large and eight go side by side: their answers take longer than a sale's. */
+/** Bulk transactions are large and eight run concurrently, so they take longer than a sale. */
 const deadlineMs = 10_000
 
-/** Retrying does not help a full store or a closed connection. */
+/** There is no point in retrying if the store is full or the connection is closed. */
 const passes = (error: Error) =>
   error instanceof ClusterFailure &&
   error.kind !== 'refused' &&
@@ -20,8 +20,8 @@ const again = retry(handleWhen(passes), {
 })
 
 /**
- * Sends `txn` until it is answered. Only for a transaction whose compares no longer hold once it was carried out, so
- * that of any number of copies at most one counts. `succeeded: false` may then mean that an earlier copy did it.
+ * Retries `txn` until it gets a response. Use this only for a transaction whose compares fail once it has been applied,
+ * so that it takes effect at most once. `succeeded: false` may then mean that an earlier attempt succeeded.
  */
 export function sendUntilAnswered(connection: Connection, txn: Txn): Promise<TxnResult> {
   return again.execute(() => connection.txn(txn, { deadlineMs }))

@@ -8,7 +8,7 @@ import { certifyTill, type KeyPair, makeAuthority, makeNodeCertificate, makeTill
 const until = new Date('2030-01-01T00:00:00Z')
 const parsed = ({ certificate }: { certificate: string }) => new X509Certificate(certificate)
 
-it('makes an authority, and certificates it vouches for', async () => {
+it('creates a certificate authority and certificates signed by it', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const other = await makeAuthority('Orpheum', { until })
   const till = await makeTillCertificate(authority, 'till', { until })
@@ -18,7 +18,7 @@ it('makes an authority, and certificates it vouches for', async () => {
   expect(parsed(till).verify(parsed(other).publicKey)).toBe(false)
 })
 
-it('vouches for a till whose key it never sees', async () => {
+it('signs a till’s certificate without seeing its private key', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const pem = publicKey.export({ type: 'spki', format: 'pem' }).toString()
@@ -27,7 +27,7 @@ it('vouches for a till whose key it never sees', async () => {
   expect(till.verify(parsed(authority).publicKey)).toBe(true)
 })
 
-it('makes no node of a till: who shows its certificate as a server is not believed', async () => {
+it('rejects a till’s certificate when it is presented as a server certificate', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const [till, node] = [
     await makeTillCertificate(authority, 'till', { until }),
@@ -54,7 +54,7 @@ it('makes no node of a till: who shows its certificate as a server is not believ
   expect(await problemOf(till)).toMatch(/purpose/)
 })
 
-it('names every host and address that a node is reached by', async () => {
+it('lists every host name and address of a node', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const hosts = ['foyer.orpheum.example', '10.0.0.7', 'fe80::1:2', '::ffff:10.0.0.8'] as const
   const node = parsed(await makeNodeCertificate(authority, hosts, { until }))
@@ -64,7 +64,7 @@ it('names every host and address that a node is reached by', async () => {
   expect(node.checkIP('10.0.0.9')).toBeUndefined()
 })
 
-it('holds from one moment until another', async () => {
+it('is valid only within the given period', async () => {
   const from = new Date('2026-01-01T00:00:00Z')
   const { validFrom, validTo } = parsed(await makeAuthority('Orpheum', { from, until }))
   expect([Date.parse(validFrom), Date.parse(validTo)]).toEqual([from.getTime(), until.getTime()])
@@ -74,7 +74,7 @@ it.each([
   ['2030-01-10T00:00:00Z', '2049-12-31T23:59:59Z'],
   ['2030-01-10T00:00:00Z', '2050-01-01T00:00:00Z'],
   ['2051-03-04T05:06:07.890Z', '2071-03-04T05:06:07.890Z'],
-])('holds from %s until %s, in whole seconds', async (...moments) => {
+])('is valid from %s until %s, in whole seconds', async (...moments) => {
   const [from, until] = [new Date(moments[0]), new Date(moments[1])]
   const { validFrom, validTo } = parsed(await makeAuthority('Orpheum', { from, until }))
   expect([Date.parse(validFrom), Date.parse(validTo)]).toEqual([

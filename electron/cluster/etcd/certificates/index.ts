@@ -26,14 +26,14 @@ export interface Validity {
   until: Date
 }
 
-/** Makes a certificate authority for nodes and tills. @param name what people see as the issuer */
+/** Creates a certificate authority for nodes and tills. @param name the issuer name shown to users */
 export function makeAuthority(name: string, validity: Validity): Promise<KeyPair> {
   return make({ name, validity, usage: [keyCertSign, crlSign], extensions: [isAuthority()] })
 }
 
 /**
- * Makes the certificate that a node shows. A node of etcd is a client too, of its peers.
- * @param hosts the names and addresses it is reached by, at least one
+ * Creates a node's certificate. An etcd node also acts as a client of its peers.
+ * @param hosts the node's host names and addresses (at least one)
  */
 export function makeNodeCertificate(
   authority: KeyPair,
@@ -44,7 +44,7 @@ export function makeNodeCertificate(
   return make({ name: hosts[0], validity, authority, usage: [digitalSignature], extensions })
 }
 
-/** Makes a certificate that nobody vouches for. Whoever trusts it knows its fingerprint, and ignores its dates. */
+/** Creates a self-signed certificate. Clients pin its fingerprint and ignore its validity dates. */
 export function makeOwnCertificate(): Promise<KeyPair> {
   const validity = { until: new Date('2199-01-01') }
   return make({
@@ -55,7 +55,7 @@ export function makeOwnCertificate(): Promise<KeyPair> {
   })
 }
 
-/** Makes a till's client certificate. @param username the till's etcd user when no password is given */
+/** Creates a till's client certificate. @param username the till's etcd user when no password is given */
 export function makeTillCertificate(
   authority: KeyPair,
   username: string,
@@ -71,8 +71,8 @@ export function makeTillCertificate(
 }
 
 /**
- * Like `makeTillCertificate`, for a till that keeps its private key to itself.
- * @param publicKey PEM, of the curve P-256
+ * Like `makeTillCertificate`, for a till that does not share its private key.
+ * @param publicKey a PEM-encoded P-256 key
  * @returns the certificate
  */
 export async function certifyTill(
@@ -96,7 +96,7 @@ export async function certifyTill(
   )
 }
 
-// Object identifiers and bits of RFC 5280, 4.2.1.
+// Object identifiers and bit flags from RFC 5280, 4.2.1.
 const commonName = '2.5.4.3'
 const serverAuth = '1.3.6.1.5.5.7.3.1'
 const clientAuth = '1.3.6.1.5.5.7.3.2'
@@ -113,7 +113,7 @@ interface CertificateRequest {
   extensions: readonly Extension[]
 }
 
-/** Elliptic keys: a hundredth of a second each, where RSA takes a second, and every etcd takes them. */
+/** An elliptic-curve key takes 10 ms to generate, compared with a second for RSA, and every etcd version accepts it. */
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' }
 const { subtle } = webcrypto
 
@@ -128,7 +128,7 @@ async function make(request: CertificateRequest): Promise<KeyPair> {
 
 type CertificateKey = webcrypto.CryptoKey
 
-/** @returns the certificate of `publicKey`, PEM */
+/** @returns the PEM-encoded certificate for `publicKey` */
 async function certify(
   { name, validity, authority, usage, extensions }: CertificateRequest,
   publicKey: CertificateKey,
@@ -150,13 +150,13 @@ async function certify(
   return new X509Certificate(Buffer.from(certificate.toSchema(true).toBER())).toString()
 }
 
-/** A certificate writes years before 2050 with two digits, later ones with four, and whole seconds (RFC 5280, 4.1.2.5). */
+/** Certificates use two-digit years before 2050, four-digit years from then on, and whole seconds (RFC 5280, 4.1.2.5). */
 function timeOf(moment: Date): Time {
   const type = moment.getUTCFullYear() < 2050 ? TimeType.UTCTime : TimeType.GeneralizedTime
   return new Time({ type, value: new Date(moment.getTime() - moment.getUTCMilliseconds()) })
 }
 
-/** Positive, and with 62 random bits. */
+/** A positive number with 62 random bits. */
 function serialNumber(): ArrayBuffer {
   const bytes = webcrypto.getRandomValues(new Uint8Array(8))
   bytes[0] = ((bytes[0] ?? 0) & 0x3f) | 0x40
@@ -197,7 +197,7 @@ function reachedBy(hosts: readonly string[]): Extension {
 
 function addressBytes(address: string): ArrayBuffer {
   if (isIPv4(address)) return new Uint8Array(address.split('.').map(Number)).buffer
-  // `URL` normalises an IPv6 address, with at most one `::`.
+  // `URL` normalises an IPv6 address so that it contains at most one `::`.
   const [before = [], after = []] = new URL(`http://[${address}]`).hostname
     .slice(1, -1)
     .split('::')

@@ -29,7 +29,7 @@ beforeAll(async () => {
   stranger = await makeAuthority('Somebody else', { until })
 })
 
-/** What is wrong with the only endpoint, as `code: detail`. */
+/** Tests a single endpoint and returns its problem as `code: detail`. */
 async function problemAt(endpoint: string, credentials: Credentials = {}): Promise<string> {
   const [test] = await testConnection({ endpoints: [endpoint], namespace, credentials })
   return test?.problem ? `${test.problem.code}: ${test.problem.detail}` : 'none'
@@ -50,21 +50,21 @@ async function listening(server: Server) {
   }
 }
 
-describe('the way to a node', () => {
-  it('ends at a name that nobody knows', async () => {
-    // Whether a name is unknown or the name service silent depends on where this runs.
+describe('connecting to a node', () => {
+  it('fails on an unknown host name', async () => {
+    // Depending on the environment, the lookup either fails or times out.
     expect(await problemAt('http://no-such-computer.invalid:2379')).toMatch(
       /^name-un.*: no-such-computer\.invalid$/,
     )
   })
 
-  it('ends at a port where nobody listens', async () => {
+  it('fails on a closed port', async () => {
     const { port, ...server } = await listening(createServer())
     await server[Symbol.asyncDispose]()
     expect(await problemAt(`http://127.0.0.1:${port}`)).toBe(`port-closed: ${port}`)
   })
 
-  it('ends within three seconds at nodes that say nothing', async () => {
+  it('fails within three seconds if the nodes do not respond', async () => {
     await using silent = await listening(createServer())
     const begun = performance.now()
     const endpoints = ['http', 'https'].map(scheme => `${scheme}://127.0.0.1:${silent.port}`)
@@ -73,13 +73,13 @@ describe('the way to a node', () => {
     expect(tests.map(({ problem }) => problem?.code)).toEqual(['silent', 'silent'])
   })
 
-  it('ends at a web server', async () => {
+  it('fails if the endpoint is a web server', async () => {
     const web = createWebServer((_, response) => response.end('<h1>Welcome</h1>'))
     await using server = await listening(web)
     expect(await problemAt(`http://127.0.0.1:${server.port}`)).toBe('not-etcd: ')
   })
 
-  it('leads to a node without certificates and users', async () => {
+  it('succeeds for a node without certificates or users', async () => {
     const { endpoints } = await workerCluster()
     expect(await testConnection({ endpoints, namespace })).toEqual([
       { endpoint: endpoints[0], version: expect.stringMatching(/^3\./), belowFloor: false, clusterId },
@@ -90,7 +90,7 @@ describe('the way to a node', () => {
     expect(await problemAt((endpoints[0] ?? '').replace('http', 'https'))).toBe('speaks-plain: ')
   })
 
-  it('leads to one cluster, not to two', async () => {
+  it('requires all endpoints to belong to the same cluster', async () => {
     const { endpoints } = await workerCluster()
     await using other = await startSecuredNode()
     const tests = await testConnection({ endpoints: [...endpoints, other.endpoint], namespace })
@@ -111,11 +111,11 @@ describe('certificates', () => {
     ...(await makeTillCertificate(by, 'till', validity)),
   })
 
-  it('are taken on both sides', async () => {
+  it('are accepted by both sides', async () => {
     expect(await problemAt(node.endpoint, await asTill(authority))).toBe('none')
   })
 
-  it('are asked of a till that has none, or none that counts', async () => {
+  it('are reported if the till has none, or an invalid one', async () => {
     expect(await problemAt(node.endpoint, { authority: authority.certificate })).toBe('certificate-wanted: ')
     expect(await problemAt(node.endpoint, await asTill(stranger))).toBe(
       'own-certificate-refused: Somebody else',
@@ -126,7 +126,7 @@ describe('certificates', () => {
     )
   })
 
-  it('are not taken from a node when they are over, early, for another address, or by a stranger', async () => {
+  it('from a node are rejected if expired, not yet valid, for another address or from an unknown authority', async () => {
     const till = await asTill(authority)
     const shown = async (by: KeyPair, host: string, validity: { from?: Date; until: Date }) => {
       await node.show(await makeNodeCertificate(by, [host, '10.0.0.9'], validity))
@@ -141,7 +141,7 @@ describe('certificates', () => {
     expect(await shown(authority, '127.0.0.1', { until })).toBe('none')
   })
 
-  it('are looked at before they are shown to anybody', async () => {
+  it('are validated before they are sent', async () => {
     const [till, other] = [await asTill(authority), await asTill(authority)]
     expect(await problemAt(node.endpoint, { ...till, authority: 'nonsense' })).toBe('authority-unreadable: ')
     expect(await problemAt(node.endpoint, { ...till, certificate: till.key })).toBe(
@@ -151,7 +151,7 @@ describe('certificates', () => {
     expect(await problemAt(node.endpoint, { ...till, key: other.key })).toBe('own-key-of-another: ')
   })
 
-  it('are spoken of when the address forgets them', async () => {
+  it('are reported as required when the address uses plain HTTP', async () => {
     expect(await problemAt(node.endpoint.replace('https', 'http'))).toBe('speaks-tls: ')
   })
 })
@@ -169,19 +169,19 @@ describe('users', () => {
     await node[Symbol.asyncDispose]()
   })
 
-  it('are let in with their password, and say nothing of the version to nobody', async () => {
+  it('can sign in with their password, and the version is reported', async () => {
     const credentials = { username: 'till', password: 'secret' }
     const [test] = await testConnection({ endpoints: [node.endpoint], namespace, credentials })
     expect(test).toEqual({ endpoint: node.endpoint, clusterId, ...judge(test?.version ?? '', true) })
     expect(test).not.toHaveProperty('problem')
   })
 
-  it('are asked for, and not let in with another password', async () => {
+  it('are required, and are rejected if the password is wrong', async () => {
     expect(await problemAt(node.endpoint)).toBe('user-wanted: ')
     expect(await problemAt(node.endpoint, { username: 'till', password: 'wrong' })).toBe('user-refused: till')
   })
 
-  it('need a role that may read and write', async () => {
+  it('need a role with read and write permission', async () => {
     const guest = { username: 'guest', password: 'secret' }
     expect(await problemAt(node.endpoint, guest)).toBe('may-not-read: orpheum/')
     await users.permit('guest', namespace, 'Read')

@@ -6,13 +6,13 @@ import type { Credentials } from '../access/model'
 import { type Deadline, Found } from './problem'
 import type { HostAndPort } from './route'
 
-/** The opening of an HTTP/2 client: the preface and an empty SETTINGS frame (RFC 9113, 3.4). */
+/** The first bytes that an HTTP/2 client sends: the preface and an empty SETTINGS frame (RFC 9113, 3.4). */
 const greeting = Buffer.concat([
   Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'),
   Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]),
 ])
 
-/** Both sides show their certificates. @throws Found */
+/** Checks the certificates of both sides in a TLS handshake. @throws Found */
 export async function checkCertificates(
   address: HostAndPort,
   credentials: Credentials,
@@ -26,11 +26,12 @@ export async function checkCertificates(
       throw wasAlerted(error) ? ownCertificateProblem(credentials) : new Found('speaks-plain')
     })
     if (!socket.authorized) throw certificateProblem(socket)
-    // The node checks our certificate after our side of the handshake ends. Only its first bytes prove acceptance.
+    // The node checks our certificate after our side of the handshake completes, so we only know it was accepted once the
+    // node sends data.
     socket.write(greeting)
     const ended = once(socket, 'end').then(() => Promise.reject(new Error('ended')))
     await deadline.within(Promise.race([once(socket, 'data'), ended]), silent).catch(error => {
-      // A node that finds our certificate revoked closes the connection without an alert.
+      // If our certificate has been revoked, the node closes the connection without a TLS alert.
       const isTurnedAway = wasAlerted(error) || (credentials.certificate !== undefined && error !== silent)
       throw isTurnedAway ? ownCertificateProblem(credentials) : new Found('not-etcd')
     })
@@ -73,7 +74,7 @@ function open({ host, port }: HostAndPort, { authority, certificate, key }: Cred
 const wasAlerted = (error: unknown) => /ALERT/i.test((error as NodeJS.ErrnoException).code ?? '')
 
 const dayOf = (text: string) => new Date(text).toISOString().slice(0, 10)
-/** The name in `CN=Orpheum\nO=…`, or all of it. */
+/** Extracts the common name from a subject such as `CN=Orpheum\nO=…`, falling back to the whole subject. */
 const nameIn = (subject: string) => /^CN=(.+)$/m.exec(subject)?.[1] ?? subject.replaceAll('\n', ', ')
 
 function certificateProblem(socket: TLSSocket): Found {

@@ -20,7 +20,7 @@ export interface Introduction {
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error))
 
 /**
- * Signs in and looks whether everything under the namespace may be read and written. Nothing is changed.
+ * Signs in and checks for read and write access to the whole namespace, without changing anything.
  * @throws Found
  */
 export async function introduce(
@@ -85,9 +85,10 @@ async function tryRights(somebody: Etcd3, namespace: string, call: () => CallDea
   }
   const all = { key: wire.from(''), range_end: wire.prefixEnd(''), limit: 1, keys_only: true }
   const { header } = await somebody.kv.range(all, call()).catch(because('may-not-read'))
-  // etcd checks the permissions for both branches before the condition, which never holds.
+  // etcd checks the permissions for both branches before evaluating the condition, which is always false.
   await somebody.kv.txn(wire.nothing, call()).catch((error: unknown) => {
-    // A full or damaged cluster refuses all writes. The till must still get in, because repairs are made from a till.
+    // A full or corrupt cluster rejects all writes. The till must still be able to connect, because repairs are made from
+    // a till.
     if (!needsMending(classify(error, 'write').failure)) because('may-not-write')(error)
   })
   return header.cluster_id

@@ -7,10 +7,10 @@ import { type Deadline, deadlineIn, Found } from './problem'
 import { addressOf, findRoute } from './route'
 import { judge } from './version'
 
-/** The time limit of the whole test, even if no node answers. */
+/** The time limit for the whole test, even if no node responds. */
 const patienceMs = 2_800
 
-/** Tests the connection to all nodes in parallel, each step by step. Changes nothing in the cluster. */
+/** Tests the connections to all nodes in parallel, one step at a time for each node. Changes nothing in the cluster. */
 export async function testConnection(access: ClusterAccess & { namespace: string }): Promise<NodeTest[]> {
   const deadline = deadlineIn(patienceMs)
   const tests = await Promise.all(
@@ -24,7 +24,10 @@ export async function testConnection(access: ClusterAccess & { namespace: string
   )
 }
 
-/** Nodes that are down do not matter while another one is up; nodes of two clusters would sell every seat twice. */
+/**
+ * Nodes that are down are ignored as long as one is up. Nodes from two different clusters are rejected, because every
+ * seat could be sold twice.
+ */
 export function isAdmitted(tests: readonly NodeTest[]): boolean {
   const isHarmful = ({ problem }: NodeTest) =>
     problem?.code === 'other-cluster' || problem?.code === 'too-old-for-users'

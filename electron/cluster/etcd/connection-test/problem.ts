@@ -10,11 +10,11 @@ export class Found extends Error {
   }
 }
 
-/** What is left of the time that the test of a node may take. */
+/** Tracks the time remaining for one node's test. */
 export interface Deadline {
   /** Whole milliseconds, at least one. */
   leftMs(): number
-  /** What `promise` settles to; when time is up, `late` is thrown. */
+  /** Waits for `promise`, or throws `late` if the deadline passes first. */
   within<T>(promise: Promise<T>, late: Found): Promise<T>
 }
 

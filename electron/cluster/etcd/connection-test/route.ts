@@ -15,7 +15,7 @@ export function addressOf(endpoint: string): HostAndPort {
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (protocol === 'https:' ? 443 : 80) }
 }
 
-/** Finds the computer and opens a connection to its port. @throws Found */
+/** Resolves the host name and opens a connection to the port. @throws Found */
 export async function findRoute({ host, port }: HostAndPort, deadline: Deadline): Promise<void> {
   const unanswered = new Found('name-unanswered', host)
   await deadline.within(lookup(host), unanswered).catch((error: NodeJS.ErrnoException) => {
@@ -26,7 +26,7 @@ export async function findRoute({ host, port }: HostAndPort, deadline: Deadline)
   try {
     await deadline.within(once(socket, 'connect'), silent)
   } catch (error) {
-    // Where a name has several addresses, each of them was tried.
+    // If the name resolves to several addresses, all of them were tried.
     const { code, errors = [] } = error as NodeJS.ErrnoException & { errors?: NodeJS.ErrnoException[] }
     const refused = [code, ...errors.map(each => each.code)].includes('ECONNREFUSED')
     throw refused ? new Found('port-closed', String(port)) : silent

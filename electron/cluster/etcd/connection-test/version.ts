@@ -2,8 +2,9 @@ import type { NodeTest } from '#shared/tills/connection-test'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 
 /**
- * Below the floor a user can do what only another may, so having users is worse than none, and the till stays out. Below
- * the floor for clusters with users, a user can only read too much: the till warns, and the venue keeps selling.
+ * Below the minimum version, one user can act with another's permissions. Having users is then worse than having none, so
+ * the till refuses to connect. Below the minimum version for clusters with users, a user can only read more than they
+ * should, so the till shows a warning and sales continue.
  */
 export function judge(
   version: string,

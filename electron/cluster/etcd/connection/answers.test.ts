@@ -47,7 +47,7 @@ const asRead = ({ key, lease, ...rest }: Kv & { lease: string }) => ({
   leaseId: lease === '0' ? undefined : lease,
 })
 
-it('reads what etcd writes, whatever it says, and skips what a till does not need', () => {
+it('decodes any response from etcd, and skips the fields that a till does not need', () => {
   const read = answerReaders(namespace).watch
   fc.assert(
     fc.property(response, said => {
@@ -70,12 +70,12 @@ it('reads what etcd writes, whatever it says, and skips what a till does not nee
   )
 })
 
-it('says so when a message is torn', () => {
+it('throws on a truncated message', () => {
   const bytes = written({ header: { clusterId: 1 }, events: [{ kv: { key: Buffer.from('venue/a') } }] })
   expect(() => answerReaders(namespace).watch(bytes.subarray(0, bytes.length - 2))).toThrow()
 })
 
-it('reads the answer to a range', () => {
+it('decodes a range response', () => {
   const RangeResponse = protobuf.loadSync(proto).lookupType('etcdserverpb.RangeResponse')
   const answer = fc.record({
     header: fc.record({ clusterId, revision }),

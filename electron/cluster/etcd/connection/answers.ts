@@ -1,7 +1,7 @@
 import protobuf from 'protobufjs/minimal.js'
 import type { KeyValueChange, KeyValue, RangeResult } from '../model'
 
-/** etcd's WatchResponse in the types of model.ts. */
+/** etcd's WatchResponse, converted to the types in model.ts. */
 export interface WatchMessage {
   clusterId: string
   revision: number
@@ -10,21 +10,21 @@ export interface WatchMessage {
   /** The compaction revision that cancelled the watch; 0 if no compaction did. */
   compactRevision: number
   cancelReason: string
-  /** More of the last revision follows. */
+  /** The last revision continues in the next message. */
   fragment: boolean
   changes: KeyValueChange[]
 }
 
 /**
- * Decodes the answers to watches and ranges, and strips `namespace` from their keys. etcd3's decoder fills in every
- * field and formats each number as decimal text, which is too costly for a till that reads every sold place. Field
- * numbers: etcd 3.5 `api/etcdserverpb/rpc.proto`, `api/mvccpb/kv.proto`.
+ * Decodes watch and range responses, and strips `namespace` from their keys. etcd3's decoder fills in every field and
+ * formats each number as a decimal string, which is too slow for a till that reads every sold place. The field numbers
+ * come from etcd 3.5 `api/etcdserverpb/rpc.proto` and `api/mvccpb/kv.proto`.
  */
 export function answerReaders(namespace: string) {
   let lastClusterId: protobuf.Long | undefined
   let lastClusterText = ''
 
-  /** Cached: the id is the same in every answer, and expensive to format. */
+  /** Cached, because the id is the same in every response and expensive to format. */
   function clusterId(reader: protobuf.Reader): string {
     const id = reader.uint64() as protobuf.Long
     if (id.low !== lastClusterId?.low || id.high !== lastClusterId.high) {
@@ -130,7 +130,7 @@ export function answerReaders(namespace: string) {
 }
 
 const endOfMessage = (reader: protobuf.Reader) => reader.uint32() + reader.pos
-/** 0 stands for none. */
+/** 0 means no lease. */
 function leaseId(reader: protobuf.Reader): string | undefined {
   const id = String(reader.int64())
   return id === '0' ? undefined : id

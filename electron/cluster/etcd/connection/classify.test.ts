@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { ClusterFailure } from '../model'
 import { classify } from './classify'
 
-/** What the text means for a write, what for a read, and whether the host gets further calls. */
+/** An error text, its classification for a write and for a read, and whether the host stays in use. */
 type ClassificationCase = [text: string, write: string, read: string, host: 'up' | 'down', source: string]
 
 const neverLeft: ClassificationCase[] = [
@@ -275,7 +275,7 @@ describe.each([
 })
 
 describe('a failure', () => {
-  it('keeps the error that caused it, and says its details without the code', () => {
+  it('keeps its cause, and reports the details without the status code', () => {
     const cause = new Error('14 UNAVAILABLE: Connection dropped')
     expect(classify(cause, 'write').failure).toMatchObject({ message: 'Connection dropped', cause })
   })

@@ -3,15 +3,15 @@ import { ClusterFailure, type FailureKind } from '../model'
 /** What an error means for the call, and for the host it was sent to. */
 export interface FailureClassification {
   failure: ClusterFailure
-  /** The host does not answer; it gets no further call until a probe came back. */
+  /** The host is not responding, and gets no more calls until a probe succeeds. */
   hostIsDown: boolean
 }
 
 interface FailureRule {
-  /** The gRPC status, the words of its details, or both. */
+  /** A rule matches on the gRPC status code, the error details, or both. */
   code?: number
   says?: RegExp
-  /** `perhaps`: the request may have been carried out, or may still be. */
+  /** `perhaps` means that the request may have been applied, or may yet be. */
   taken: 'refused' | 'not-taken' | 'perhaps'
   reason?: NonNullable<ClusterFailure['reason']>
   hostIsDown?: true
@@ -21,7 +21,7 @@ const DEADLINE_EXCEEDED = 4
 const UNAVAILABLE = 14
 
 /**
- * The first matching rule decides; an unknown error counts as `perhaps`. Sources: grpc-js 1.14 `build/src`, etcd 3.5
+ * The first matching rule wins, and an unknown error is treated as `perhaps`. Sources: grpc-js 1.14 `build/src`, etcd 3.5
  * `api/v3rpc/rpctypes/error.go`, `server/etcdserver`, `raft`.
  */
 const rules: readonly FailureRule[] = [
@@ -32,7 +32,7 @@ const rules: readonly FailureRule[] = [
   { says: /^No connection established/, taken: 'not-taken', hostIsDown: true },
   // resolver-dns.js
   { says: /^Name resolution failed/, taken: 'not-taken', hostIsDown: true },
-  // internal-channel.js close(): calls that still waited for a connection
+  // internal-channel.js close(): calls that were still waiting for a connection
   { says: /^Channel closed before call started/, taken: 'not-taken' },
   // resolving-call.js, load-balancing-call.js getDeadlineInfo(): the deadline passed before a stream was opened
   {
@@ -48,20 +48,22 @@ const rules: readonly FailureRule[] = [
   // client-interceptors.js; compression-filter.js
   { says: /^Request message serialization failure|^Attempted to send message with a size/, taken: 'refused' },
 
-  // etcd turned it away before it was proposed: v3rpc/interceptor.go
+  // etcd rejected the request before proposing it: v3rpc/interceptor.go
   { says: /^etcdserver: no leader/, taken: 'not-taken' },
   { says: /^etcdserver: not capable|^etcdserver: rpc not supported for learner/, taken: 'not-taken' },
   // v3_server.go processInternalRaftRequestOnce, before Propose
   { says: /^etcdserver: too many requests/, taken: 'not-taken' },
   // raft.go ErrProposalDropped: no leader known, or a leadership transfer under way
   { says: /^raft proposal dropped/, taken: 'not-taken' },
-  // server.go AddMember, RemoveMember: before the proposal, while not all members were in touch for five seconds
+  // server.go AddMember, RemoveMember: rejected before the proposal unless all members have been connected for five
+  // seconds
   { says: /^etcdserver: unhealthy cluster/, taken: 'not-taken' },
-  // auth/store.go: the token is looked at before the proposal, its revision before the change; a new token helps
+  // auth/store.go: the token is checked before the proposal, and its revision before the change is applied; a new token
+  // fixes both
   { says: /^etcdserver: invalid auth token/, taken: 'not-taken' },
   { says: /^etcdserver: revision of auth store is old|^auth: revision in header is old/, taken: 'not-taken' },
 
-  // etcd looked at it and said no.
+  // etcd evaluated the request and rejected it.
   { says: /^etcdserver: requested lease not found/, taken: 'refused', reason: 'lease-not-found' },
   { says: /^etcdserver: mvcc: required revision has been compacted/, taken: 'refused', reason: 'compacted' },
   {
@@ -71,8 +73,9 @@ const rules: readonly FailureRule[] = [
   },
   // apply_auth.go and the capped and corrupt appliers change nothing
   { says: /^etcdserver: corrupt cluster/, taken: 'refused', reason: 'corrupt' },
-  // quotaApplierV3 (apply.go) says so *after* it applied the write that went over the quota; the check before the
-  // proposal (v3rpc/quota.go) and the capped applier say the same words without applying. They cannot be told apart.
+  // quotaApplierV3 (apply.go) returns this error *after* applying the write that exceeded the quota. The check before the
+  // proposal (v3rpc/quota.go) and the capped applier return the same error without applying it. The cases are
+  // indistinguishable.
   { says: /^etcdserver: mvcc: database space exceeded/, taken: 'perhaps', reason: 'no-space' },
   // v3rpc/key.go checkTxnRequest and checkIntervals; v3_server.go, before Propose
   {
@@ -80,9 +83,10 @@ const rules: readonly FailureRule[] = [
     taken: 'refused',
     reason: 'malformed',
   },
-  // grpc-go, the server's receive limit; not grpc-js's own "Received message larger than max", which lost an answer
+  // The server's receive limit in grpc-go. Not to be confused with grpc-js's own "Received message larger than max",
+  // where the response was lost.
   { says: /^grpc: received message larger than max/, taken: 'refused' },
-  // v3rpc/lease.go, lessor.go: a member that just lost its leadership cannot renew
+  // v3rpc/lease.go, lessor.go: a member that has just lost leadership cannot renew a lease
   { says: /^etcdserver: not leader|not primary lessor|not a primary lessor/, taken: 'perhaps' },
   // INVALID_ARGUMENT, NOT_FOUND, FAILED_PRECONDITION, OUT_OF_RANGE: the request itself is wrong (key.go, checks)
   ...[3, 5, 9, 11].map((code): FailureRule => ({ code, says: /^etcdserver: /, taken: 'refused' })),
@@ -92,10 +96,10 @@ const rules: readonly FailureRule[] = [
   { code: 7, taken: 'refused', reason: 'permission-denied' },
   { code: 16, taken: 'refused', reason: 'permission-denied' },
 
-  // It was sent, and what became of it is not known.
-  // v3_server.go parseProposeCtxErr: "request timed out", also "possibly due to…"; ErrStopped after Propose
+  // The request was sent, but its outcome is unknown. v3_server.go parseProposeCtxErr: "request timed out", also
+  // "possibly due to…"; ErrStopped after Propose
   { says: /^etcdserver: request timed out|^etcdserver: server stopped/, taken: 'perhaps', hostIsDown: true },
-  // requestCurrentIndex(): a linearizable read in an election
+  // requestCurrentIndex(): a linearizable read during an election
   { says: /^etcdserver: leader changed/, taken: 'perhaps' },
   // Lost quorum: the proposal waited in raft until etcd's own context ended (UNKNOWN, not DEADLINE_EXCEEDED)
   { says: /context deadline exceeded/, taken: 'perhaps', hostIsDown: true },
@@ -104,16 +108,16 @@ const rules: readonly FailureRule[] = [
   { code: UNAVAILABLE, taken: 'perhaps', hostIsDown: true },
 ]
 
-/** `14 UNAVAILABLE: details`, as grpc-js builds its messages; etcd3 keeps the text and drops the code. */
+/** Matches the grpc-js message format, such as `14 UNAVAILABLE: details`. etcd3 keeps the text and drops the code. */
 const statusText = /(?:^|\s)(\d{1,2}) [A-Z_]+: ([\s\S]*)$/
 
-/** What grpc-js wraps as `No connection established. Last error: Error: … . Resolution note:`. */
+/** Extracts the cause from the grpc-js message `No connection established. Last error: Error: … . Resolution note:`. */
 const causeOf = (message: string) =>
   /Last error: (?:Error: )?(.+?)\.? Resolution note/.exec(message)?.[1] ?? message
 
 /**
- * Decides what a failed call means to its caller.
- * @param call a read is safe to repeat, so an unknown outcome only makes it `unavailable`.
+ * Classifies the error from a failed call.
+ * @param call a read is safe to retry, so an unknown outcome is reported as `unavailable`.
  */
 export function classify(error: unknown, call: 'read' | 'write'): FailureClassification {
   if (error instanceof ClusterFailure) return { failure: error, hostIsDown: false }

@@ -8,7 +8,7 @@ import './no-name-for-addresses'
 export type GrpcCallOptions = NonNullable<Parameters<Etcd3['kv']['txn']>[1]>
 type Interceptor = NonNullable<NonNullable<GrpcCallOptions['interceptors']>[number]>
 
-/** Makes a member without a leader refuse at once, provably before any proposal (v3rpc/interceptor.go). */
+/** Makes a member with no leader reject the call immediately, before anything is proposed (v3rpc/interceptor.go). */
 const requireLeader: Interceptor = (options, nextCall) => {
   const call = nextCall(options)
   const start = call.start.bind(call)
@@ -16,7 +16,7 @@ const requireLeader: Interceptor = (options, nextCall) => {
     metadata.set('hasleader', 'true')
     start(metadata, listener)
   }
-  // The interface asks for grpc-js's class where it only ever calls these methods.
+  // The type requires the grpc-js class, but only these methods are ever called.
   return call as ReturnType<Interceptor>
 }
 
@@ -41,7 +41,10 @@ const signInAgain: Interceptor = (options, nextCall) => {
 
 const ofEachCall = [requireLeader, signInAgain]
 
-/** The interceptors of a call whose answer `read` decodes, instead of etcd3. grpc-js defines the method anew for each call. */
+/**
+ * Interceptors that decode a call's response with `read` instead of etcd3's decoder. grpc-js creates a new method
+ * definition for each call.
+ */
 export const decodedBy = (read: (bytes: Buffer) => unknown): Interceptor[] => [
   ...ofEachCall,
   (options, nextCall) => {
@@ -50,14 +53,14 @@ export const decodedBy = (read: (bytes: Buffer) => unknown): Interceptor[] => [
   },
 ]
 
-/** Options that keep etcd3 from retrying a call, hiding its error, or working on after it. */
+/** Options that stop etcd3 from retrying a call, hiding its error or continuing to work in the background. */
 export function clientOptions(endpoint: string, credentials: Credentials = {}): IOptions {
   const { username, password } = credentials
   return {
     hosts: endpoint,
     ...(endpoint.startsWith('https:') && { credentials: certificatesOf(credentials) }),
     ...(username !== undefined && password !== undefined && { auth: { username, password } }),
-    // The library's own policies repeat writes and hide which error came.
+    // The library's default policies retry writes and hide the original error.
     faultHandling: { host: () => noop, global: noop },
     defaultCallOptions: call =>
       call.isStream
@@ -72,17 +75,18 @@ export function clientOptions(endpoint: string, credentials: Credentials = {}): 
       'grpc.enable_http_proxy': 0,
       'grpc.initial_reconnect_backoff_ms': limits.reconnectBackoffMs.initial,
       'grpc.max_reconnect_backoff_ms': limits.reconnectBackoffMs.max,
-      // grpc-js would resend a refused call by itself. `Hosts` alone decides about retries.
+      // Stop grpc-js from resending refused calls automatically. Only `Hosts` decides when to retry.
       'grpc.enable_retries': 0,
       'grpc.service_config_disable_resolution': 1,
       'grpc.client_idle_timeout_ms': limits.idleConnectionMs,
-      // Else equal clients share a connection, and a reset would keep using the one to a frozen member.
+      // Otherwise clients with identical options share a connection, and a reset would reuse the connection to a frozen
+      // member.
       'grpc.use_local_subchannel_pool': 1,
     },
   }
 }
 
-/** Without an authority grpc-js takes Node's own, though etcd3's types do not say so. */
+/** If no authority is given, grpc-js uses Node's root certificates, although etcd3's types do not show this. */
 function certificatesOf({ authority, certificate, key }: Credentials): NonNullable<IOptions['credentials']> {
   const pem = (text: string | undefined) => (text === undefined ? undefined : Buffer.from(text))
   const given = { rootCertificate: pem(authority), privateKey: pem(key), certChain: pem(certificate) }

@@ -1,11 +1,11 @@
 import type { Log } from '../../../platform/logging/log'
 
-/** Remembers which cluster answers, and notifies listeners when its id changes. */
+/** Tracks the id of the responding cluster, and notifies listeners when it changes. */
 export function clusterIdentity(log: Log) {
   const listeners = new Set<(clusterId: string) => void>()
   let known: string | undefined
   return {
-    /** To be called for every answer. */
+    /** Call this for every response. */
     saw(clusterId: string): void {
       const before = known
       known = clusterId

@@ -38,7 +38,7 @@ describe('a connection', () => {
     expect(revisions.size).toBe(1)
   })
 
-  it('counts what its limit left out, and reads the past', async () => {
+  it('counts keys beyond the limit, and reads earlier revisions', async () => {
     const connection = cluster.connection()
     const { revision } = await connection.txn({
       compare: [],
@@ -52,7 +52,7 @@ describe('a connection', () => {
     expect(await connection.get('nothing')).toBeUndefined()
   })
 
-  it('says that a revision has been compacted', async () => {
+  it('reports that a revision has been compacted', async () => {
     const connection = cluster.connection()
     const { revision } = await write(connection, 'a')
     await write(connection, 'a')
@@ -63,7 +63,7 @@ describe('a connection', () => {
     })
   })
 
-  it('goes on writing and watching when it is reached another way', async () => {
+  it('keeps writing and watching when its route to the cluster changes', async () => {
     const [endpoint = ''] = cluster.endpoints
     await using before = await startFaultProxy(endpoint)
     await using after = await startFaultProxy(endpoint)
@@ -95,7 +95,7 @@ describe('a connection', () => {
     await eventually(() => expect(seen.mock.calls).toEqual([['a'], ['b']]))
   })
 
-  it('says of each member what it is, or why it does not answer', async () => {
+  it('reports each member’s status, or why it is not responding', async () => {
     const [endpoint = ''] = cluster.endpoints
     await using proxy = await startFaultProxy(endpoint)
     const connection = cluster.connection(undefined, { endpoints: [endpoint, proxy.address] })
@@ -110,7 +110,7 @@ describe('a connection', () => {
     })
   })
 
-  it('refuses what a lease that is over should hold, and changes nothing', async () => {
+  it('rejects a write on an expired lease, and changes nothing', async () => {
     const connection = cluster.connection()
     const leaseId = await connection.leases.grant(1)
     await vi.waitFor(async () => expect(await connection.leases.timeToLive(leaseId)).toBe(-1), {
@@ -125,7 +125,7 @@ describe('a connection', () => {
     expect(await connection.get('other')).toBeUndefined()
   })
 
-  it('says that there is no space, and goes on reading', async () => {
+  it('reports that the store is full, and can still read', async () => {
     const connection = cluster.connection()
     await write(connection, 'a')
     const client = new Etcd3({ hosts: cluster.endpoints })
@@ -133,7 +133,7 @@ describe('a connection', () => {
       client.maintenance.alarm({ action, alarm: 'Nospace' })
     try {
       await alarm('Activate')
-      // Not `refused`: etcd says the same of the write that went over its quota, which it applied.
+      // Not `refused`, because etcd returns the same error for the write that exceeded its quota, which it did apply.
       const full = { kind: 'outcome-unknown', reason: 'no-space' }
       await expect(write(connection, 'b')).rejects.toMatchObject(full)
       const known = { ...full, kind: 'refused' }
@@ -148,7 +148,7 @@ describe('a connection', () => {
     await expect(write(connection, 'b')).resolves.toMatchObject({ succeeded: true })
   })
 
-  it('is closed for good', async () => {
+  it('cannot be used after it is closed', async () => {
     const connection = cluster.connection()
     connection.close()
     const closed = { kind: 'unavailable', reason: 'closed' }
@@ -161,14 +161,14 @@ describe('a connection', () => {
   })
 })
 
-describe('a connection to two endpoints of which one fails', () => {
+describe('a connection to two endpoints when one fails', () => {
   let proxies: FaultProxy[]
   let first: FaultProxy
   let second: FaultProxy
   let straight: Connection
   let connection: Connection
 
-  /** Both lead to the same member, so that a write sent twice would be seen. */
+  /** Both endpoints point to the same member, so that a duplicate write would be detected. */
   beforeEach(async () => {
     const [endpoint = ''] = cluster.endpoints
     proxies = [await startFaultProxy(endpoint), await startFaultProxy(endpoint)]
@@ -185,7 +185,7 @@ describe('a connection to two endpoints of which one fails', () => {
     for (const proxy of proxies) await proxy.close()
   })
 
-  it('does not know of a write whose answer was lost, and never sends it again', async () => {
+  it('reports an unknown outcome if a write’s response is lost, and never resends it', async () => {
     first.dropNextAnswer()
     await expect(write(connection, 'order', 300)).rejects.toMatchObject({ kind: 'outcome-unknown' })
     expect(await straight.get('order')).toMatchObject({ version: 1 })
@@ -194,7 +194,7 @@ describe('a connection to two endpoints of which one fails', () => {
     expect(await straight.get('order')).toMatchObject({ version: 1 })
   })
 
-  it('does not know of a write whose connection broke under it', async () => {
+  it('reports an unknown outcome if the connection drops during a write', async () => {
     first.stall('answers')
     const lost = write(connection, 'order')
     await eventually(async () => expect(await straight.get('order')).toBeDefined())
@@ -203,17 +203,17 @@ describe('a connection to two endpoints of which one fails', () => {
     expect(await straight.get('order')).toMatchObject({ version: 1 })
   })
 
-  it('repeats a read whose answer was lost', async () => {
+  it('retries a read if its response is lost', async () => {
     first.dropNextAnswer()
     const { result, ms } = await timed(connection.get('warm', { deadlineMs: 300 }))
     expect(result).toMatchObject({ value: 'x' })
     expect(ms).toBeLessThan(promisedMs(1_500))
   })
 
-  it('takes a write to the other one when the first cannot be reached, once', async () => {
+  it('sends a write to the second endpoint, exactly once, if the first is unreachable', async () => {
     first.refuse()
     first.cut()
-    // The first write may still use the cut connection. It may succeed or report an unknown outcome.
+    // The first write may still use the broken connection, so it may either succeed or report an unknown outcome.
     await write(connection, 'probe').catch(failure =>
       expect(failure).toMatchObject({ kind: 'outcome-unknown' }),
     )
@@ -222,7 +222,7 @@ describe('a connection to two endpoints of which one fails', () => {
     expect(ms).toBeLessThan(promisedMs(1_000))
   })
 
-  it('lets one call wait for a member that froze, and no other', async () => {
+  it('makes only one call wait for a frozen member', async () => {
     first.stall()
     const read = await timed(connection.get('warm'))
     expect(read.ms).toBeGreaterThanOrEqual(limits.deadlineMs.read - 50)
@@ -232,7 +232,7 @@ describe('a connection to two endpoints of which one fails', () => {
     expect((await straight.range('order', 'orders', { countOnly: true })).count).toBe(20)
   })
 
-  it('goes back to a member that woke up, without a call of a user to try it', async () => {
+  it('returns to a recovered member without using a user’s call to test it', async () => {
     first.stall()
     await connection.get('warm', { deadlineMs: 200 })
     await first.resume()
@@ -242,7 +242,7 @@ describe('a connection to two endpoints of which one fails', () => {
     expect(ms).toBeLessThan(promisedMs(limits.probeEveryMs + limits.deadlineMs.probe + 1_000))
   })
 
-  it('says within bounds that nobody answers, and that nothing was done', async () => {
+  it('reports in bounded time that no member responds and that nothing was applied', async () => {
     for (const proxy of proxies) {
       proxy.refuse()
       proxy.cut()
@@ -258,7 +258,7 @@ describe('a connection to two endpoints of which one fails', () => {
     await expect(write(connection, 'order')).resolves.toMatchObject({ succeeded: true })
   })
 
-  it('tells a lost renewal from a lease that is over', async () => {
+  it('distinguishes a lost renewal from an expired lease', async () => {
     const leaseId = await connection.leases.grant(60)
     for (const proxy of proxies) proxy.refuse()
     for (const proxy of proxies) proxy.cut()
@@ -267,7 +267,7 @@ describe('a connection to two endpoints of which one fails', () => {
     await expect(connection.leases.renew(leaseId)).resolves.toBe(60)
   })
 
-  it('reads in a transaction what it wrote', async () => {
+  it('reads its own writes within a transaction', async () => {
     const { results } = await connection.txn({ compare: [], success: [put('a', '1'), get('a')] })
     expect(results).toMatchObject([{ op: 'put' }, { op: 'get', kvs: [{ key: 'a', value: '1' }] }])
   })

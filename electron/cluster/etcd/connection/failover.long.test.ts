@@ -83,7 +83,7 @@ async function untilWriting(writing: ReturnType<typeof keepWriting>) {
 }
 
 describe('three members', () => {
-  it('go on when the leader is killed, and what was told of each write is true', async () => {
+  it('keep working when the leader is killed, and report each write’s outcome correctly', async () => {
     const { connections, witness } = fourTills()
     const leader = await leaderOf(witness)
     const writing = keepWriting(connections)
@@ -97,7 +97,7 @@ describe('three members', () => {
     await expectToldTruly(witness, result.outcomes)
   })
 
-  it('go on while the leader is frozen, and what was told stays true when it wakes up', async () => {
+  it('keep working while the leader is frozen, and the reported outcomes still hold when it resumes', async () => {
     const { connections, witness } = fourTills()
     const leader = await leaderOf(witness)
     const writing = keepWriting(connections)
@@ -120,7 +120,7 @@ describe('three members', () => {
     await expectToldTruly(witness, result.outcomes)
   })
 
-  it('go on when the way to one of them is cut', async () => {
+  it('keep working when one of them is unreachable', async () => {
     const proxies: FaultProxy[] = []
     for (const endpoint of cluster.endpoints) proxies.push(await startFaultProxy(endpoint))
     try {
@@ -141,7 +141,7 @@ describe('three members', () => {
     }
   })
 
-  it('say within bounds that there is no quorum, do nothing they denied, and recover', async () => {
+  it('report a lost quorum in bounded time, apply no rejected write, and recover', async () => {
     const { connections, witness } = fourTills()
     const [till] = connections
     if (!till) throw new Error('No till')

@@ -10,7 +10,7 @@ const member = (url: string, learner = false): EtcdMember => ({
   clientUrls: [url, url.replace('http:', 'https:')],
 })
 
-it('goes with the members where it was given all of them, as they say', () => {
+it('follows membership changes if it was given exactly the members’ advertised URLs', () => {
   const follow = followMembers(['http://a:1', 'http://b:1'])
   expect(follow([member('http://b:1'), member('http://a:1')])).toEqual(['http://b:1', 'http://a:1'])
   expect(follow([member('http://a:1'), member('http://c:1'), member('http://d:1', true)])).toEqual([
@@ -19,7 +19,7 @@ it('goes with the members where it was given all of them, as they say', () => {
   ])
 })
 
-it('keeps to what it was given where that is anything else', () => {
+it('keeps the given endpoints otherwise', () => {
   const follow = followMembers(['http://balancer:1'])
   expect(follow([member('http://a:1')])).toBeUndefined()
   expect(follow([member('http://balancer:1')])).toBeUndefined()

@@ -1,8 +1,8 @@
 import type { EtcdMember } from '../model'
 
 /**
- * Chooses the endpoints as nodes come and go. A connection that was given exactly the members' advertised URLs follows
- * the membership. Any other connection (a tunnel, a balancer, a single node) keeps its endpoints.
+ * Updates the endpoints as nodes join and leave. A connection that was given exactly the members' advertised URLs follows
+ * the membership. Any other connection (a tunnel, a load balancer, a single node) keeps its endpoints.
  */
 export function followMembers(
   given: readonly string[],

@@ -1,15 +1,15 @@
 import { type ClusterCare, ClusterFailure, isFull, type Op, type Txn } from '../model'
 
 const isPut = (op: Op): boolean => op.op === 'put' || (op.op === 'txn' && stores(op.txn))
-/** A full cluster still deletes. */
+/** A full cluster still accepts deletes. */
 const stores = ({ success, failure = [] }: Txn): boolean => success.some(isPut) || failure.some(isPut)
 
 export const asRefused = (full: ClusterFailure) =>
   new ClusterFailure('refused', full.message, 'no-space', { cause: full })
 
 /**
- * etcd's "no space" leaves open whether it applied the write. So after the first such answer, writes are not sent while
- * the alarm stands: their callers learn for certain that nothing was stored.
+ * etcd's "no space" error does not reveal whether the write was applied. After the first such error, writes are therefore
+ * rejected locally while the alarm is active, so callers can be certain that nothing was stored.
  */
 export function fullStoreGate(care: Pick<ClusterCare, 'alarms'>) {
   let saidFull: ClusterFailure | undefined
@@ -21,7 +21,10 @@ export function fullStoreGate(care: Pick<ClusterCare, 'alarms'>) {
   }
 
   return {
-    /** Undefined if the transaction can be sent at once. Otherwise rejects, or resolves when it can. */
+    /**
+     * Returns undefined if the transaction can be sent immediately. Otherwise returns a promise that resolves if it can
+     * be sent and rejects if not.
+     */
     before: (txn: Txn) => (saidFull && stores(txn) ? refuseIfFull(saidFull) : undefined),
     failed(error: unknown): void {
       if (isFull(error)) saidFull = error

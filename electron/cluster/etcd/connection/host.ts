@@ -11,14 +11,14 @@ export interface HostOptions {
   endpoint: string
   credentials?: Credentials | undefined
   log: Log
-  /** Asks the host something only a member with a quorum can answer; rejects when it cannot. */
+  /** Sends a request that only a member with a quorum can answer, and rejects if it fails. */
   probe(host: Host): Promise<unknown>
   onUsable(): void
 }
 
 /**
- * One member, with its clients and its circuit breaker. A silent host gets no calls until it answers a probe. So a
- * frozen member makes only one call time out, and no customer's call is used to find out whether it is back.
+ * One member, with its clients and its circuit breaker. An unresponsive host gets no calls until it answers a probe. A
+ * frozen member therefore causes only one timeout, and a customer's call is never used to test whether it has recovered.
  */
 export class Host {
   readonly endpoint: string
@@ -45,7 +45,7 @@ export class Host {
     return new StreamClient(clientOptions(this.endpoint, this.credentials))
   }
 
-  /** Sends a call that may take minutes over a client of its own, which no other call's missed deadline resets. */
+  /** Sends a call that may take minutes. It uses a dedicated client, so that it is not reset when another call times out. */
   async longCall<T>(send: (client: Pick<StreamClient, 'kv' | 'maintenance'>) => Promise<T>): Promise<T> {
     const client = this.clientForStream()
     const close = () => client.close()
@@ -58,7 +58,7 @@ export class Host {
     }
   }
 
-  /** Sends this member no calls during work that makes it silent. */
+  /** Routes calls away from this member during work that makes it unresponsive. */
   async spareDuring<T>(work: () => Promise<T>): Promise<T> {
     this.#isBusy = true
     try {
@@ -74,7 +74,8 @@ export class Host {
   }
 
   /**
-   * Aborts with a ClusterFailure: reason `closed` if the whole connection closed, otherwise only this host is retired.
+   * Aborts with a ClusterFailure. Its reason is `closed` only if the whole connection was closed, not if just this host
+   * was retired.
    */
   get closing(): AbortSignal {
     return this.#closing.signal
@@ -84,7 +85,7 @@ export class Host {
     return this.#state === 'usable' && !this.#isBusy
   }
 
-  /** It was silent when it was last asked, or is known to be silent now. */
+  /** Whether the host failed to answer its last request, or is known to be busy. */
   get isDown(): boolean {
     return this.#state === 'broken' || this.#isBusy
   }
@@ -97,8 +98,8 @@ export class Host {
   }
 
   /**
-   * Called when another member was silent, or this one's watch is. This host must answer a probe before its next call, so that the call does
-   * not time out here too. A probe takes milliseconds.
+   * Called when another member, or this member's watch, stops responding. This host must then answer a probe before its
+   * next call, so that the call does not time out here too. A probe takes milliseconds.
    */
   doubt(): void {
     if (this.#state !== 'usable') return

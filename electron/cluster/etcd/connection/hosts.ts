@@ -10,13 +10,13 @@ type EtcdResponse = { header: IResponseHeader } | { clusterId: string }
 
 const clusterOf = (answer: EtcdResponse) => ('header' in answer ? answer.header.cluster_id : answer.clusterId)
 
-/** One message to one member. */
+/** Sends one request to one member. */
 export type Send<T extends EtcdResponse> = (host: Host, options: GrpcCallOptions) => Promise<T>
 
 /** The reason is not `closed`, so that a watch continues on another member. */
 const retired = () => new ClusterFailure('unavailable', 'The member is not asked any more')
 
-/** Chooses the member for each call, and another one when the first did not take it. */
+/** Chooses a member for each call, and falls back to another if the first does not accept it. */
 export class Hosts {
   #hosts: readonly Host[] = []
   #retired = new Set<Host>()
@@ -25,15 +25,15 @@ export class Hosts {
   #waiting = new Set<() => void>()
   #closed = false
 
-  /** @param onAnswer called with the cluster's id in every answer. */
+  /** @param onAnswer called with the cluster id from every response. */
   constructor(make: (endpoint: string, onUsable: () => void) => Host, onAnswer: (clusterId: string) => void) {
     this.#make = make
     this.#onAnswer = onAnswer
   }
 
   /**
-   * Uses these endpoints from now on, in this order. Calls in flight on a removed host get time to finish.
-   * @param anew also reconnect the hosts that stay, because the way to reach them has changed
+   * Switches to these endpoints, in this order. Calls in flight on a removed host are given time to finish.
+   * @param anew whether to reconnect the remaining hosts too, because the route to them has changed
    */
   use(endpoints: readonly string[], anew = false): void {
     if (this.#closed) return
@@ -54,16 +54,16 @@ export class Hosts {
     return this.#hosts
   }
 
-  /** Asks again until some member answers or refuses; at most `patienceMs` and one round over the members. */
+  /** Retries until a member answers or rejects the read, for at most `patienceMs` plus one round of the members. */
   read<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
-    // A silent member may use up a long deadline. Leave the others time to answer a probe after that.
+    // An unresponsive member may use up a long deadline. Leave the others time to answer a probe after that.
     const patienceMs = Math.max(limits.patienceMs.read, deadlineMs + limits.deadlineMs.probe)
     return this.#call('read', send, deadlineMs, patienceMs)
   }
 
   /**
-   * Reads from the first member to answer, even one cut off from the others, so the result may be stale.
-   * @throws ClusterFailure when none does within `deadlineMs`
+   * Reads from the first member to respond, even if it is partitioned from the others, so the result may be stale.
+   * @throws ClusterFailure if no member responds within `deadlineMs`
    */
   async readOld<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     // Members marked as down are asked only if no other member answers.
@@ -73,8 +73,8 @@ export class Hosts {
   }
 
   /**
-   * Asks all members at once, so that silent ones cost no time. Retries members that have no leader yet.
-   * @throws ClusterFailure when none answers within `deadlineMs`
+   * Queries all members concurrently, so that unresponsive ones cause no delay. Retries members that have no leader yet.
+   * @throws ClusterFailure if no member responds within `deadlineMs`
    */
   readAtOnce<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     const deadline = Date.now() + deadlineMs
@@ -99,7 +99,7 @@ export class Hosts {
     return answer
   }
 
-  /** Sent exactly once: to another member only if the one before certainly did not take it. */
+  /** Sends a write exactly once. It moves on to another member only if the previous one definitely did not accept it. */
   write<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     return this.#call('write', send, deadlineMs, limits.patienceMs.write)
   }
@@ -142,7 +142,7 @@ export class Hosts {
     throw new ClusterFailure('unavailable', 'The connection is closed', 'closed', { cause: failure })
   }
 
-  /** Pauses briefly after members refused. If all are down, waits for the first to come back. */
+  /** Pauses briefly after the members have rejected a call. If all are down, waits for the first to recover. */
   async #nextRound(giveUpAt: number): Promise<void> {
     if (this.#hosts.some(host => host.usable)) return pause(limits.pauseBetweenRoundsMs)
     await new Promise<void>(resolve => {
@@ -160,7 +160,7 @@ export class Hosts {
     for (const end of [...this.#waiting]) end()
   }
 
-  /** For a watch: a member that answers and is not the one that just failed, if there is one. */
+  /** Chooses a member for a watch, preferring one that is responding and is not the one that just failed. */
   prefer(avoid: string | undefined): Host {
     const up = this.#hosts.filter(host => !host.isDown)
     const choice = up.find(host => host.endpoint !== avoid) ?? up[0] ?? this.#hosts[0]

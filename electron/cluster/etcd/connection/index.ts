@@ -25,14 +25,14 @@ export interface ConnectOptions extends ClusterAccess {
   endpoints: readonly string[]
   /** The prefix of every key, including its final `/` or other separator. */
   namespace: string
-  /** The terminal's id: it decides in which order the members are asked. */
+  /** The terminal's id, which determines the order in which members are tried. */
   seed: string
   log: Log
 }
 
 const deadlines = limits.deadlineMs
 
-/** Connects when first asked something, and again whenever it must; only `close` ends it. */
+/** Creates a connection that connects on first use and reconnects as needed until `close` is called. */
 export function connect(options: ConnectOptions): Connection {
   if (options.endpoints.length === 0) throw new Error('A connection needs at least one endpoint')
   const { namespace, log } = options
@@ -122,7 +122,8 @@ export function connect(options: ConnectOptions): Connection {
         try {
           return await host.calls.kv.txn(wire.nothing, call)
         } catch (error) {
-          // A full cluster refuses even this write. Selling reports that; a read is enough to confirm the quorum.
+          // A full cluster rejects even this write. The sales code reports that, and a read is enough to confirm the
+          // quorum.
           if (!needsMending(classify(error, 'write').failure)) throw error
           return host.calls.kv.range({ key: wire.from('\0'), count_only: true }, call)
         }

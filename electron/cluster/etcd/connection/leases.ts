@@ -8,7 +8,7 @@ import { limits } from './limits'
 
 const { read, write } = limits.deadlineMs
 
-/** A lost `grant` may leave a lease behind; it ends by itself. */
+/** If the response to a `grant` is lost, the orphaned lease simply expires. */
 export function leasesOver(hosts: Hosts): Connection['leases'] {
   return {
     async grant(ttlSeconds, options) {
@@ -42,7 +42,7 @@ export function leasesOver(hosts: Hosts): Connection['leases'] {
   }
 }
 
-/** etcd3 replaces an expired token only when a plain call fails with it, never for a stream. Any read will do. */
+/** etcd3 refreshes an expired token only when a unary call fails, never for a stream. Any read will do. */
 async function signInAgain(host: Host, call: GrpcCallOptions): Promise<void> {
   await host.calls.kv.range({ key: Buffer.from([0]), serializable: true }, call).catch(() => {})
 }

@@ -25,7 +25,7 @@ it.each<[string, Txn, string]>([
     '0 compares, then 3 put, else nothing',
   ],
 ])(
-  'a request that etcd calls malformed, with %s, is logged with its shape and nothing it says',
+  'a malformed request (%s) is logged with its structure but not its content',
   async (_, txn, shape) => {
     const lines: string[] = []
     const log = pino(

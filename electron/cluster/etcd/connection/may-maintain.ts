@@ -2,17 +2,17 @@ import { classify } from './classify'
 import type { GrpcCallOptions } from './client'
 import type { Host } from './host'
 
-/** How long a member's answer about this user's permissions holds: they may change. */
+/** How long to cache a member's answer about this user's permissions, which may change. */
 export const askAgainMs = 60_000
 
 const answers = new WeakMap<Host, { may: boolean; until: number }>()
 
 /**
- * Whether this user may do maintenance and take backups at a member. Never rejects: the last answer holds while the
- * member gives none, and before the first the user may try.
+ * Whether this user may run maintenance and take backups on a member. Never rejects: if the member is unreachable,
+ * returns its last answer, or true if there is none.
  *
- * It asks for the hash of a revision that will never come. etcd refuses everybody but an admin, and tells an admin at
- * once that there is no such revision: it reads and writes nothing, and needs no quorum.
+ * The check requests the hash of a revision that will never exist. etcd denies the request to non-admins, and immediately
+ * returns a "no such revision" error to an admin. It reads and writes nothing, and needs no quorum.
  */
 export async function mayMaintainAt(host: Host, call: GrpcCallOptions): Promise<boolean> {
   const known = answers.get(host)

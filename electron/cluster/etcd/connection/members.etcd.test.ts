@@ -11,7 +11,7 @@ type EtcdStatus = Awaited<ReturnType<Etcd3['maintenance']['status']>>
 const till = { username: 'till', password: 'secret' }
 const patienceMs = 10_000
 let node: SecuredNode
-/** What the node, which is full, tells `root`. */
+/** The status that the full node returns to `root`. */
 let told: EtcdStatus
 
 beforeAll(async () => {
@@ -26,7 +26,7 @@ beforeAll(async () => {
 })
 afterAll(() => node[Symbol.asyncDispose]())
 
-/** @param status the answer of a newer etcd, in place of the node's own; all other calls reach the node */
+/** @param status a newer etcd's status response, returned instead of the node's own; all other calls reach the node */
 function hostAs(credentials: Credentials, status?: EtcdStatus): Host {
   const host = new Host({ endpoint: node.endpoint, credentials, log, probe: async () => {}, onUsable() {} })
   if (status) vi.spyOn(host.calls.maintenance, 'status').mockResolvedValue(status)
@@ -34,7 +34,7 @@ function hostAs(credentials: Credentials, status?: EtcdStatus): Host {
   return host
 }
 
-it('lets root do maintenance, and finds that out once a minute, without making the node hash its keys', async () => {
+it('allows root to run maintenance, checking once a minute without making the node hash its keys', async () => {
   const host = hostAs(root)
   const asked = vi.spyOn(host.calls, 'hashKeysAt')
   expect(await statusOf(host, patienceMs)).toMatchObject({ mayMaintain: true, hasUsers: true })
@@ -43,17 +43,17 @@ it('lets root do maintenance, and finds that out once a minute, without making t
   await expect(asked.mock.results[0]?.value).rejects.toThrow('future revision')
 })
 
-it('lets no other user do maintenance, though etcd tells every user its status from 3.5.32 and 3.6.12 on', async () => {
+it('denies maintenance to other users, although etcd returns its status to every user since 3.5.32 and 3.6.12', async () => {
   const status = await statusOf(hostAs(till, { ...told, version: '3.6.14' }), patienceMs)
   expect(status).toMatchObject({ version: '3.6.14', leader: true, mayMaintain: false })
 })
 
-it('says that the store is full where only another member has raised that alarm, which stops all', async () => {
+it('reports a full store even if only another member raised the alarm, because it blocks all members', async () => {
   const errors = ['memberID:7 alarm:NOSPACE', 'memberID:7 alarm:CORRUPT']
   expect(await statusOf(hostAs(root, { ...told, errors }), patienceMs)).toMatchObject({ alarms: ['NOSPACE'] })
 })
 
-it('reads a node’s own alarms where etcd 3.7 writes two spaces between their fields', async () => {
+it('reads a node’s own alarms when etcd 3.7 separates their fields with two spaces', async () => {
   const errors = told.errors.map(text => text.trim().replace(' ', '  '))
   expect(errors).toContain('memberID:7  alarm:NOSPACE')
   const status = await statusOf(hostAs(root, { ...told, version: '3.7.1', errors }), patienceMs)

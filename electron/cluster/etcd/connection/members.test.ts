@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { withOneLeader } from './members'
 
-it('a member that missed the last election leads no more, whatever it says', () => {
+it('a member that missed the last election is not the leader, even if it claims to be', () => {
   const said = { answers: true, roundTripMs: 1, mayMaintain: true } as const
   const statuses = withOneLeader([
     { ...said, endpoint: 'a', raftTerm: 5, leader: true },

@@ -4,10 +4,10 @@ import type { Host } from './host'
 import { limits } from './limits'
 import { askAgainMs, mayMaintainAt } from './may-maintain'
 
-/** A member's id as etcd's own tools write it. */
+/** Formats a member id the way etcd's own tools do. */
 export const hexadecimal = (id: string): string => BigInt(id).toString(16)
 
-/** Members that refuse their status to this user, and when to ask each again. */
+/** Members that deny this user access to their status, and when to retry each one. */
 const closedUntil = new WeakMap<Host, number>()
 
 /** A member's status. Never rejects: a member that does not answer gets a `problem`. */
@@ -21,7 +21,7 @@ export async function statusOf(
   const tellsStatus = asked > (closedUntil.get(host) ?? 0)
   // Does not require a leader, so a member without one still answers and reports that.
   const call = { interceptors: [], deadline: Date.now() + deadlineMs }
-  // Newer versions of etcd tell every user the status, so a status does not prove that the user is an admin.
+  // Newer versions of etcd return the status to every user, so getting one does not prove that the user is an admin.
   const isAdmin = tellsStatus && mayMaintainAt(host, call)
   const answered = async () => {
     const roundTripMs = performance.now() - asked
@@ -62,7 +62,7 @@ export async function statusOf(
 export const statusesOf = async (hosts: readonly Host[], deadlineMs?: number): Promise<MemberStatus[]> =>
   withOneLeader(await Promise.all(hosts.map(host => statusOf(host, deadlineMs))))
 
-/** A leader whose disk hangs never learns that it was replaced. Only the leader of the newest term counts. */
+/** A leader with a hung disk never finds out that it has been replaced, so only the leader with the highest term is kept. */
 export function withOneLeader(statuses: readonly MemberStatus[]): MemberStatus[] {
   const termOf = (status: MemberStatus) => (status.answers && status.raftTerm) || 0
   const newest = Math.max(...statuses.map(termOf))
@@ -72,9 +72,9 @@ export function withOneLeader(statuses: readonly MemberStatus[]): MemberStatus[]
 }
 
 /**
- * Each member lists all members' alarms, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to all,
- * and so does a lack of space, also while the member that raised it is silent.
- * etcd 3.7 puts one space or two between the fields, depending on its build.
+ * Each member lists the alarms of all members, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to
+ * every member. So does NOSPACE, even while the member that raised it is unreachable. etcd 3.7 separates the fields with
+ * one or two spaces, depending on the build.
  */
 function ownAlarms(errors: readonly string[], memberId: string): string[] {
   const alarms = errors.flatMap(text => {

@@ -1,7 +1,7 @@
 /*
- * TLS allows no IP address as a server name (RFC 6066, 3), and Node 25 and later refuse to send one. grpc-js 1.14 sends
- * its host whatever that is, and etcd3 signs in over a channel that takes no options. So this file corrects the call
- * that both end in, for the whole process. Node then checks the certificate against `host`.
+ * TLS does not allow an IP address as a server name (RFC 6066, 3), and Node 25 and later refuse to send one. grpc-js 1.14
+ * sends its host regardless, and etcd3 signs in over a channel that accepts no options. This file therefore patches the
+ * underlying call that both use, for the whole process. Node then checks the certificate against `host`.
  */
 import { isIP } from 'node:net'
 import tls, { type ConnectionOptions } from 'node:tls'

@@ -6,7 +6,7 @@ const terminals = Array.from({ length: 90 }, (_, n) => `T${String(n + 1).padStar
 const firstOf = (terminal: string, endpoints: string[]) => inOrderOf(terminal, endpoints)[0]
 
 describe('the order of the endpoints', () => {
-  it('is the same whenever a terminal starts, in whatever order the endpoints were given', () => {
+  it('is the same on every start of a terminal, regardless of the order given', () => {
     expect(inOrderOf('T03', members)).toEqual(inOrderOf('T03', [...members].reverse()))
   })
 
@@ -14,14 +14,14 @@ describe('the order of the endpoints', () => {
     expect(inOrderOf('T03', [...members, ...members]).sort()).toEqual(members)
   })
 
-  it('gives each of three members about a third of ninety terminals to begin with', () => {
+  it('initially assigns about a third of ninety terminals to each of three members', () => {
     for (const member of members) {
       const begin = terminals.filter(terminal => firstOf(terminal, members) === member)
       expect(begin.length).toBeGreaterThanOrEqual(20)
     }
   })
 
-  it('row 27: hashing moves only the terminals of a member that is taken away, and spreads them over the rest', () => {
+  it('row 27: hashing moves only the terminals of a removed member, and spreads them over the rest', () => {
     const [gone, ...left] = members
     const moved = terminals.filter(terminal => firstOf(terminal, members) === gone)
     const stayed = terminals.filter(terminal => firstOf(terminal, members) !== gone)

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 
 /**
- * The order in which a terminal tries the members. It depends on nothing but its arguments, so a terminal stays with
- * its member, and different terminals begin with different ones (rendezvous hashing: taking a member away moves only
- * the terminals that were on it).
+ * The order in which a terminal tries the members. It is deterministic, so a terminal sticks to one member, and different
+ * terminals start with different members. It uses rendezvous hashing, so removing a member moves only the terminals that
+ * were using it.
  */
 export function inOrderOf(seed: string, endpoints: readonly string[]): string[] {
   const weight = (endpoint: string) => createHash('sha256').update(`${seed} ${endpoint}`).digest('hex')

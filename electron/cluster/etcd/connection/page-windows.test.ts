@@ -3,7 +3,7 @@ import { v4, v7 } from 'uuid'
 import { describe, expect, it } from 'vitest'
 import { pageWindows, type KeyWindow } from './page-windows'
 
-/** Reads all keys in pages, as etcd would return them. `counted` is how many keys etcd would count meanwhile. */
+/** Reads all keys in pages, as etcd would return them. `counted` is the total number of keys that etcd would count. */
 function readAll(keys: readonly string[], prefix: string, pageSize: number) {
   const sorted = keys.filter(key => key.startsWith(prefix)).sort()
   const next = pageWindows(prefix, pageSize)
@@ -20,7 +20,7 @@ function readAll(keys: readonly string[], prefix: string, pageSize: number) {
   return { read, sorted, counted }
 }
 
-/** Where `key` is in the order, or would be. */
+/** The index of `key` in the sorted list, or the index at which it would be inserted. */
 function placeOf(sorted: readonly string[], key: string): number {
   let [low, high] = [0, sorted.length]
   while (low < high) {
@@ -50,7 +50,7 @@ it('reads every key once, in order, however they are named', () => {
   )
 })
 
-describe('has each key counted a dozen times, not once for half of all the pages', () => {
+describe('makes etcd count each key about a dozen times, regardless of the number of pages', () => {
   const pageSize = 100
   const kinds: Record<string, (count: number) => string[]> = {
     'orders, named by time': count =>

@@ -1,4 +1,4 @@
-/** Keys from `from` up to, not including, `to`. Without `to`: up to the end of the prefix. */
+/** The keys from `from` (inclusive) to `to` (exclusive). Without `to`, the window extends to the end of the prefix. */
 export interface KeyWindow {
   from: string
   to?: string
@@ -7,27 +7,27 @@ export interface KeyWindow {
 /** The parts of a read's result that decide where to read next. */
 interface KeyRangePage {
   kvs: readonly { key: string }[]
-  /** Whether the window has keys after these. */
+  /** Whether the window contains more keys after these. */
   more: boolean
-  /** How many keys the window has. */
+  /** The number of keys in the window. */
   count: number
 }
 
-/** A window with more pages than this in it is followed by a narrower one. */
+/** If a window contains more pages than this, the next window is narrower. */
 const mostPages = 4
 
 /**
- * Chooses the key window for each page of a long range. For every page etcd counts all keys in the requested range: a
- * million keys in pages of 5,000 would be counted a hundred times over, which takes minutes. So each window ends soon
- * after its page, where the keys' common prefix changes. An empty window costs next to nothing, and is followed by a
+ * Chooses the key window for each page of a long range. For every page, etcd counts all keys in the requested range, so a
+ * million keys in pages of 5,000 would be counted a hundred times over, which takes minutes. Each window therefore ends
+ * soon after its page, where the keys' common prefix changes. An empty window costs next to nothing, and is followed by a
  * wider one.
- * @returns a function from the last page to the next window; it returns undefined at the end
+ * @returns a function that takes the previous page and returns the next window, or undefined at the end
  */
 export function pageWindows(prefix: string, pageSize: number): (page: KeyRangePage) => KeyWindow | undefined {
   let first: string | undefined
   let last = ''
   let to: string | undefined
-  /** How many characters the keys of the window have in common with `last`. */
+  /** The length of the prefix that the window's keys share with `last`. */
   let inCommon = prefix.length
   let emptyInARow = 0
   const end = () =>
@@ -58,7 +58,7 @@ export function pageWindows(prefix: string, pageSize: number): (page: KeyRangePa
   }
 }
 
-/** Counted up to the first character outside ASCII: those do not sort as their bytes do. */
+/** Stops at the first non-ASCII character, because those do not sort in the same order as their bytes. */
 function commonLength(one: string, other: string): number {
   let n = 0
   while (n < one.length && one[n] === other[n] && one.charCodeAt(n) < 0x7f) n++

@@ -14,7 +14,7 @@ const namespace = 'orpheum/'
 const write = (connection: Connection, key: string) =>
   connection.txn({ compare: [], success: [put(key, '1')] })
 
-/** Follows everything, as a till does, and can wait for a key. */
+/** Watches all keys, as a till does, and lets a test wait for a key. */
 function follow(connection: Connection) {
   const seen = new Set<string>()
   let look = () => {}
@@ -38,7 +38,7 @@ function follow(connection: Connection) {
   return { close, saw }
 }
 
-it('shows its certificate, and is the user that stands there', async () => {
+it('presents its certificate and authenticates as the user named in it', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const certificate = await makeNodeCertificate(authority, ['127.0.0.1'], { until })
   const till = await makeTillCertificate(authority, 'till', { until })
@@ -49,7 +49,7 @@ it('shows its certificate, and is the user that stands there', async () => {
   connection.close()
 })
 
-it('checks the certificate against the node’s IP address, also when it signs in', async () => {
+it('checks the certificate against the node’s IP address, even when signing in', async () => {
   const authority = await makeAuthority('Orpheum', { until })
   const certificateFor = (...names: [string, ...string[]]) => makeNodeCertificate(authority, names, { until })
   await using node = await startSecuredNode({ certificate: await certificateFor('127.0.0.1') })
@@ -60,12 +60,12 @@ it('checks the certificate against the node’s IP address, also when it signs i
     return write(connection, 'event:1').finally(() => connection.close())
   }
   expect(await writeAnew()).toMatchObject({ succeeded: true })
-  // Node checks against `localhost` where it is given neither a name nor an address.
+  // Node checks against `localhost` if it is given neither a name nor an address.
   await node.show(await certificateFor('127.0.0.2', 'localhost'))
   await expect(writeAnew()).rejects.toThrow(/127\.0\.0\.1 is not in the cert's list/)
 })
 
-it('copies a cluster that has users for root, and for nobody else', async () => {
+it('lets only root take a snapshot of a cluster that has users', async () => {
   await using node = await startSecuredNode()
   await using _users = await demandSignIn(node, { till: 'secret' })
   const size = async (credentials: Credentials) => {
@@ -86,9 +86,9 @@ it('copies a cluster that has users for root, and for nobody else', async () => 
 })
 
 it.concurrent.each(['kept', 'signed'] as const)(
-  'goes on when tokens that are %s run out, and when rights change',
+  'keeps working when %s tokens expire and when permissions change',
   async kind => {
-    // A signed token ends on a full second, so one that lasts a single second may be over before its first use.
+    // A signed token expires on a whole second, so a one-second token may expire before its first use.
     await using node = await startSecuredNode({ tokens: { kind, ttlSeconds: kind === 'signed' ? 3 : 1 } })
     await using users = await demandSignIn(node, { till: 'secret' })
     await users.permit('till', namespace)

@@ -3,7 +3,7 @@ import { classify } from './classify'
 import type { Host } from './host'
 import { statusOf } from './members'
 
-/** @throws ClusterFailure when no member answers, or the stream breaks off */
+/** @throws ClusterFailure if no member responds or the stream is interrupted */
 export async function* readSnapshot(hosts: readonly Host[]): AsyncGenerator<SnapshotPart> {
   const host = await chooseHost(hosts)
   const client = host.clientForStream()

@@ -3,8 +3,9 @@ import type { Hosts } from './hosts'
 import { limits } from './limits'
 
 /**
- * Notices a watch whose member stays connected but applies nothing, as while it is defragmented or its disk hangs. Such a
- * watch only seems to have no news, so its member is probed. `leave` is called only while another member answers.
+ * Detects a watch whose member stays connected but stops applying changes, for example during defragmentation or when its
+ * disk hangs. Such a watch just looks idle, so its member is probed. `leave` is called only if another member is
+ * responding.
  */
 export function whenStalled(host: Host, hosts: Hosts, leave: () => void) {
   const { lookEveryMs, probeAfterLooks } = limits.quietWatch

@@ -13,7 +13,7 @@ export interface RawWatch {
 /** etcd3 returns a Node stream, although its type does not say so. */
 export type RawSnapshot = AsyncIterable<ISnapshotResponse> & { cancel(): void }
 
-/** etcd3's client, with its long streams opened by us. */
+/** Extends etcd3's client so that we open its long-lived streams ourselves. */
 export class StreamClient extends Etcd3 {
   /** etcd3's own `maintenance.snapshot()` sends no credentials, so a cluster with users refuses it. */
   snapshot(): Promise<RawSnapshot> {
@@ -29,7 +29,7 @@ export class StreamClient extends Etcd3 {
   open(namespace: string): Promise<RawWatch> {
     return this.pool.withConnection('Watch', ({ client, metadata }) => {
       const { watch } = client as unknown as { watch: { requestSerialize(request: IWatchRequest): Buffer } }
-      // A member that knows no leader then ends the watch instead of staying silent (v3rpc/interceptor.go).
+      // Makes a member with no leader end the watch instead of going silent (v3rpc/interceptor.go).
       metadata.set('hasleader', 'true')
       return client.makeBidiStreamRequest(
         '/etcdserverpb.Watch/Watch',

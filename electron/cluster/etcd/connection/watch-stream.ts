@@ -8,7 +8,7 @@ import type { RawWatch, StreamClient } from './stream-client'
 import { wholeRevisions } from './whole-revisions'
 import type { EtcdWireCodec } from './wire'
 
-/** One raw watch on one member, over a client of its own. It never ends in silence: `onEnd` says why. */
+/** Opens a raw watch on one member, using a dedicated client. It never ends silently: `onEnd` receives the reason. */
 export function openWatchStream(hosts: Hosts, wire: EtcdWireCodec, request: WatchRequest): WatchStream {
   const host = hosts.prefer(request.avoid)
   const whole = wholeRevisions()
@@ -32,7 +32,7 @@ export function openWatchStream(hosts: Hosts, wire: EtcdWireCodec, request: Watc
   const fail = (error: unknown) => {
     if (!open) return
     const { failure } = classify(error, 'read')
-    // The breaker's probe tells a member that is alive from one that hangs or has no leader.
+    // The circuit breaker's probe distinguishes a healthy member from one that hangs or has no leader.
     if (failure.kind === 'unavailable') host.markDown(failure.message)
     end(failure)
   }
@@ -58,7 +58,7 @@ export function openWatchStream(hosts: Hosts, wire: EtcdWireCodec, request: Watc
   const start = async () => {
     client = host.clientForStream()
     const opened = await client.open(wire.namespace)
-    // Before anything else: an `error` nobody listens to would end the process.
+    // Register this first, because an unhandled `error` event would crash the process.
     opened.on('error', fail)
     if (!open) return void opened.cancel()
     stream = opened

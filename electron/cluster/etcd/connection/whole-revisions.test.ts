@@ -6,8 +6,8 @@ const at = (...revisions: number[]): KeyValueChange[] =>
   revisions.map((revision, n) => ({ type: 'delete', key: `${revision}.${n}`, revision }))
 const revisionsOf = (changes: KeyValueChange[]) => changes.map(change => change.revision)
 
-describe('putting the fragments of a response together', () => {
-  it('passes on what is not fragmented', () => {
+describe('reassembling a fragmented response', () => {
+  it('passes an unfragmented response through', () => {
     const whole = wholeRevisions()
     expect(revisionsOf(whole(at(1, 1, 2), false))).toEqual([1, 1, 2])
     expect(whole([], false)).toEqual([])

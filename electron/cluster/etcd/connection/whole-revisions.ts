@@ -1,8 +1,8 @@
 import type { KeyValueChange } from '../model'
 
 /**
- * etcd splits a response larger than a request may be into fragments, and may do so inside a revision. Holds the last
- * revision of a fragment back until the next response shows that it is complete.
+ * etcd splits a response that exceeds the request size limit into fragments, possibly in the middle of a revision. This
+ * buffers the last revision of a fragment until the next response shows that it is complete.
  */
 export function wholeRevisions(): (changes: KeyValueChange[], moreFragments: boolean) => KeyValueChange[] {
   let held: KeyValueChange[] = []

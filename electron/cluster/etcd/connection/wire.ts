@@ -13,7 +13,7 @@ const operators = { '=': 'Equal', '!=': 'NotEqual', '<': 'Less', '>': 'Greater' 
 const targets = { create: 'Create', mod: 'Mod', version: 'Version' } as const
 const targetFields = { create: 'create_revision', mod: 'mod_revision', version: 'version' } as const
 
-/** Above every key: what etcd takes for "no upper bound". */
+/** The range end that etcd interprets as "no upper bound". */
 const noBound = Buffer.from([0])
 
 /** @returns the first key after every key that starts with `prefix`. */
@@ -34,7 +34,7 @@ export type EtcdWireCodec = ReturnType<typeof wireFor>
 /** Converts between the types of model.ts and etcd's messages. Adds and strips the namespace. */
 export function wireFor(namespace: string) {
   const key = (text: string) => Buffer.from(namespace + text)
-  /** etcd refuses an empty key, so "all keys" begins at the smallest one. */
+  /** etcd rejects an empty key, so "all keys" starts at the smallest possible key. */
   const from = (text: string) => (namespace + text === '' ? noBound : key(text))
   const prefixEnd = (prefix: string) => endOfPrefix(key(prefix))
   const nameOf = (bytes: Buffer) => bytes.toString('utf8').slice(namespace.length)
@@ -137,7 +137,7 @@ export function wireFor(namespace: string) {
     }
   }
 
-  /** What a transaction wrote that was sent `withFormer`. */
+  /** The keys written by a transaction that was sent with `withFormer`. */
   function written({ success, failure = [] }: Txn, { succeeded, responses }: ITxnResponse): KeyWrite[] {
     return (succeeded ? success : failure).flatMap((op, at): KeyWrite[] => {
       const { response_put, response_delete_range, response_txn }: Partial<IResponseOp> = responses[at] ?? {}
@@ -152,7 +152,7 @@ export function wireFor(namespace: string) {
     })
   }
 
-  /** A no-op whose condition never holds. It still goes through a quorum's log, like every write. */
+  /** A no-op whose condition is always false. Like every write, it is still committed by a quorum. */
   const nothing = txn({
     compare: [{ key: '\0', target: 'version', is: '<', revision: 0 }],
     success: [{ op: 'put', key: '\0', value: '' }],

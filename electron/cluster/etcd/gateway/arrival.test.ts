@@ -39,7 +39,7 @@ async function join(): Promise<number | undefined> {
   return response.resume().statusCode
 }
 
-it('lets in one till, also where a stranger hangs up while that one is let in', async () => {
+it('admits only one till, even if an unknown client disconnects during the admission', async () => {
   const others: unknown[] = []
   meanwhile = async () => {
     const stranger = post({ 'content-length': 1_000 }).on('error', () => {})
@@ -51,7 +51,7 @@ it('lets in one till, also where a stranger hangs up while that one is let in', 
   expect(others).toEqual([403])
 })
 
-it('hears nobody out who says more than a till does', async () => {
+it('closes the connection on an oversized request', async () => {
   const stranger = connect({ host, port, rejectUnauthorized: false }).resume()
   const head = 'POST / HTTP/1.1\r\nhost: foyer\r\ncontent-length: 1000000000\r\n\r\n'
   stranger.write(head + 'x'.repeat(20_000))

@@ -9,14 +9,14 @@ import { bodyOf } from './body'
 import { handshakeTimeout, keepConnections } from './connections'
 import { whereabouts } from './inviter'
 
-/** The request of an invited till. */
+/** The request sent by an invited till. */
 const request = z.strictObject({
   secret: z.string().max(100),
   /** PEM. The private key never leaves the till. */
   publicKey: z.string().max(2_000),
-  /** The till's computer and data folder, as it names them in the cluster. */
+  /** The till's computer and data folder, under the name that it uses in the cluster. */
   folder: z.string().max(1_000),
-  /** The unique id of that folder: computers may share a name. */
+  /** The unique id of that folder, because computers may share a name. */
   folderId: id,
 })
 export type ArrivalRequest = z.infer<typeof request>
@@ -36,21 +36,21 @@ export interface ArrivalOptions {
   /** This computer's certificate, followed by its authority's. */
   certificate: KeyPair
   secret: string
-  /** Returns undefined if the invitation is already over. */
+  /** Returns undefined if the invitation has already ended. */
   admit(till: Omit<ArrivalRequest, 'secret'>): Promise<ArrivalAnswer | undefined>
   /** Called when the invitation ends. */
   onEnd(how: ArrivalEnd): void
 }
 
-/** `guessed`: too many requests had a wrong secret. */
+/** `guessed` means that too many requests had the wrong secret. */
 export type ArrivalEnd = 'joined' | 'over' | 'guessed'
 
 const wrongSecrets = 5
 
 /**
- * Waits for the one till that knows the secret.
- * @returns how to stop waiting
- * @throws when this computer has no such address now, or the port is taken
+ * Waits for the one till that presents the secret.
+ * @returns a function that stops waiting
+ * @throws if this computer does not currently have that address, or the port is in use
  */
 export async function openArrival(options: ArrivalOptions): Promise<() => Promise<void>> {
   const { address, port, certificate, secret, admit, onEnd } = options
@@ -72,7 +72,7 @@ export async function openArrival(options: ArrivalOptions): Promise<() => Promis
       const admitted = await admit(till)
       return { admitted, end: admitted ? 'joined' : 'over' }
     } catch (error) {
-      // An invalid key, for example. A till that knows the secret may try again.
+      // For example, an invalid key. A till that has the secret may retry.
       isUsed = false
       throw error
     }

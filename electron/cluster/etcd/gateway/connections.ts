@@ -1,13 +1,11 @@
 import type { Server, Socket } from 'node:net'
 
-/** How long a caller may take for the TLS handshake: each open connection costs this till memory. */
+/** The timeout for a client's TLS handshake. Each open connection uses memory on this till. */
 export const handshakeTimeout = 10_000
-/** The most unauthenticated connections that one address may have open. */
+/** The maximum number of unauthenticated connections from one address. */
 export const strangersOfOneAddress = 50
 
-/**
- * Keeps one stranger from taking all connections that this computer can have. To be called before the server listens.
- */
+/** Stops one unauthenticated client from using up all of this computer's connections. Call it before the server listens. */
 export function keepConnections(server: Server) {
   const sockets = new Set<Socket>()
   const strangers = new Set<Socket>()
@@ -29,7 +27,7 @@ export function keepConnections(server: Server) {
         if (stranger.remoteAddress === remoteAddress && stranger.remotePort === remotePort)
           strangers.delete(stranger)
     },
-    /** Closes the server at once, even with silent clients connected. Data already written is still sent. */
+    /** Closes the server immediately, even if idle clients are connected. Data already written is still sent. */
     async close(): Promise<void> {
       const closed = new Promise(resolve => server.close(resolve))
       for (const socket of sockets) socket.destroySoon()

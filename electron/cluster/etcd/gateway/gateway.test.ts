@@ -59,19 +59,19 @@ const silent = async () => {
   return socket
 }
 
-it('says nothing to whoever another authority vouches for', async () => {
+it('does not respond to a client with a certificate from another authority', async () => {
   expect(await answerTo(authority)).toBe(403)
   await expect(answerTo(await makeAuthority('Orpheum', { until }))).rejects.toThrow()
 })
 
-it('lets nobody who only connects keep tills out', async () => {
+it('does not let unauthenticated connections lock tills out', async () => {
   for (let at = 0; at < strangersOfOneAddress; at++) await silent()
   const oneMore = await silent()
   await once(oneMore.resume(), 'close')
   expect(await answerTo(authority, '127.0.0.2')).toBe(403)
 })
 
-it('lets in any number of tills of one address', async () => {
+it('admits any number of tills from one address', async () => {
   const { certificate: cert, key } = await makeTillCertificate(authority, 'till', { until })
   for (let at = 0; at <= strangersOfOneAddress; at++) {
     const till = connectSecurely({

@@ -16,7 +16,7 @@ export interface GatewayOptions {
   certificate: KeyPair
   /** The authority that signs the tills' certificates. */
   authority: string
-  /** Where the nodes listen now. */
+  /** The nodes' current endpoints. */
   nodes(): readonly string[]
   /** @param fingerprint the SHA-256 of the client's certificate */
   mayEnter(fingerprint: string): boolean
@@ -26,7 +26,7 @@ export interface GatewayOptions {
   inviterAnswer(fingerprint: string, question: InviterQuestion): Promise<InviterAnswer | undefined>
 }
 
-/** Longer than a poll is held open. */
+/** Longer than the long-poll timeout. */
 const webIdleMs = 2 * keptBackMs
 
 /**
@@ -34,16 +34,16 @@ const webIdleMs = 2 * keptBackMs
  * and forwards the traffic unchanged.
  */
 export interface Gateway {
-  /** The ports that lead to a node now. */
+  /** The ports that currently forward to a node. */
   readonly ports: readonly number[]
-  /** Listens on one port for each current node. @throws when a port is taken */
+  /** Listens on one port for each current node. @throws if a port is in use */
   followNodes(): Promise<void>
   /** Closes all connections of tills that are no longer admitted. */
   cutOffUninvited(): void
   close(): Promise<void>
 }
 
-/** @throws when this computer has no such address now, or a port is taken */
+/** @throws if this computer does not currently have that address, or a port is in use */
 export async function openGateway(options: GatewayOptions): Promise<Gateway> {
   const { address, ports, certificate, authority, nodes, mayEnter, onEnter } = options
   const inside = new Map<TLSSocket, string>()
@@ -51,12 +51,12 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
   const enter = (socket: TLSSocket, at: number) => {
     socket.on('error', () => socket.destroy())
     const fingerprint = socket.getPeerX509Certificate()?.fingerprint256
-    // With fewer nodes than before, several ports lead to one of them.
+    // If there are fewer nodes than before, several ports forward to the same node.
     const node = nodes()[at % nodes().length]
     if (fingerprint === undefined || node === undefined) return void socket.destroy()
     const { hostname: host, port } = new URL(node)
     if (socket.alpnProtocol !== 'h2') {
-      // A till that was shut out learns that here, and gets nothing else.
+      // A till whose access was revoked is told so here, and gets nothing else.
       const fromNode = webSideOf({ host, port })
       const answer: RequestListener = (message, response) => {
         if (message.url === inviterPath) void answerTill(options, fingerprint, message, response)
@@ -105,7 +105,7 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
   let nodesBefore = 0
   const followNodes = async () => {
     const count = Math.min(nodes().length, ports.length)
-    // Keep a removed node's port open until the next call: the tills do not know of the removal yet.
+    // Keep a removed node's port open until the next call, because the tills have not seen the removal yet.
     await closeFrom(Math.max(count, nodesBefore))
     nodesBefore = count
     while (doors.length < count) await openDoor(doors.length)
@@ -140,7 +140,7 @@ async function answerTill(
     response.writeHead(answer ? 200 : 403, { 'content-type': 'application/json', connection: 'close' })
     response.end(JSON.stringify(answer ?? {}))
   } catch {
-    // An invalid key, for example. A real till never sends one.
+    // For example, an invalid key. A real till never sends one.
     response.writeHead(400, { connection: 'close' }).end()
   }
 }

@@ -2,11 +2,11 @@ import { z } from 'zod'
 
 const keyPair = z.object({ certificate: z.string(), key: z.string() })
 
-/** A till on another computer that was let in. */
+/** An admitted till on another computer. */
 const invitedTill = z.object({
   /** The permanent id of the till's data folder. */
   id: z.string(),
-  /** Computer and data folder, as the till names them. */
+  /** The computer and data folder, as reported by the till. */
   folder: z.string(),
   /** The address at which the till last reached this computer. */
   address: z.string(),
@@ -20,7 +20,7 @@ const invitedTill = z.object({
 })
 export type InvitedTill = z.infer<typeof invitedTill>
 
-/** What the computer that runs the nodes stores about its invited tills. */
+/** The record of invited tills, stored on the computer that runs the nodes. */
 export const invitedRecord = z.object({
   /** Signs the certificates of this computer and of the invited tills. */
   authority: keyPair,

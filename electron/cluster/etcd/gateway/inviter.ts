@@ -8,11 +8,11 @@ import type { ClusterAccess } from '../access/model'
 export const inviterQuestion = z.strictObject({
   /** The till's next public key, PEM, to be certified. The private key never leaves the till. */
   publicKey: z.string().max(2_000).optional(),
-  /** Long poll: answer when the till has something to do, or after `keptBackMs`. */
+  /** Long poll: respond when the till has something to do, or after `keptBackMs`. */
   wait: z.boolean().optional(),
   /** The till wants to become one of the computers of a shared venue. */
   wantsCode: z.boolean().optional(),
-  /** The venue was restored at the till that asks. The inviter must stop selling, and join with this code. */
+  /** The venue was restored on the requesting till. The inviter must stop selling and join with this code. */
   goesOnWith: z.string().max(200).optional(),
 })
 export type InviterQuestion = z.infer<typeof inviterQuestion>
@@ -29,9 +29,12 @@ export type InviterLocation = z.infer<typeof whereabouts>
 const inviterAnswer = whereabouts.extend({
   /** The till must send a new key. */
   isDue: z.boolean(),
-  /** The certificate for the key in the question. */
+  /** The certificate for the public key in the request. */
   certificate: z.string().optional(),
-  /** Whether the venue's computers are the cluster. Absent up to 0.10.0, which refuses the two questions with codes. */
+  /**
+   * Whether the venue's computers form the cluster. Absent in 0.10.0 and earlier, which reject the two requests that
+   * involve codes.
+   */
   isShared: z.boolean().optional(),
   code: z.string().optional(),
 })
@@ -43,10 +46,10 @@ export const keptBackMs = 3_000
 const answersWithinMs = 2_000
 
 /**
- * Asks at the current address and, if that fails, at all other addresses at once. The computer is recognised by its
+ * Tries the current address and, if that fails, all other addresses concurrently. The computer is identified by its
  * certificate authority.
- * @returns undefined where this till is not let in any more
- * @throws when that computer is not found
+ * @returns undefined if this till is no longer admitted
+ * @throws if the computer cannot be found
  */
 export async function askInviter(
   access: ClusterAccess,
@@ -59,7 +62,7 @@ export async function askInviter(
   } catch {
     signal.throwIfAborted()
     const others = (access.hosts ?? []).filter(host => host !== hostname)
-    // Do not wait: the till needs the new address at once.
+    // Do not long-poll, because the till needs the new address immediately.
     return Promise.any(others.map(host => ask({ host, port }, access, { ...question, wait: false }, signal)))
   }
 }
@@ -80,7 +83,7 @@ async function ask(
     cert: certificate,
     key,
     minVersion: 'TLSv1.3',
-    // No name check: the authority certifies only one server, whose name may change.
+    // Skip the host name check, because the authority certifies only one server, and its name may change.
     checkServerIdentity: () => undefined,
     timeout: answersWithinMs + (question.wait || question.goesOnWith ? keptBackMs : 0),
   })

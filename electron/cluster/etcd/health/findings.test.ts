@@ -34,7 +34,7 @@ const pace = (more: Partial<NodePerformance> = {}): NodePerformance => ({
 })
 const minutes = 60_000
 
-it('calls a disk slow that has been so for ten minutes, and no sooner', () => {
+it('reports a slow disk only after it has been slow for ten minutes', () => {
   const findings = new LastingFindings()
   const at = (now: number, fsyncMs: number) =>
     findings.of({ name: 'a', status: status(), pace: pace({ fsyncMs }) }, now * minutes)
@@ -45,7 +45,7 @@ it('calls a disk slow that has been so for ten minutes, and no sooner', () => {
   expect(at(16, 900)).toEqual([{ is: 'slow-disk', value: 900, limit: 500 }])
 })
 
-it('calls it slow all the same when the node or its measurements were silent meanwhile', () => {
+it('still reports a slow disk if the node or its metrics were unreachable for part of that time', () => {
   const findings = new LastingFindings()
   const slow = { name: 'a', status: status(), pace: pace({ fsyncMs: 700 }) }
   const found = [{ is: 'slow-disk', value: 700, limit: 500 }]
@@ -76,14 +76,14 @@ it.each([
     { dbSizeBytes: 3.9e9, dbInUseBytes: 5e7 },
     ['little-space'],
   ],
-])('finds what etcd’s own alerts do when %s', (_, measured, sizes, found) => {
+])('reports the same as etcd’s own alerts when %s', (_, measured, sizes, found) => {
   const findings = new LastingFindings()
   const node = { name: 'a', status: status(sizes), pace: measured }
   expect(findings.of(node, 0)).toEqual([])
   expect(findings.of(node, 10 * minutes).map(({ is }) => is)).toEqual(found)
 })
 
-it('tells at once what stops selling, and what a node is', () => {
+it('immediately reports an unreachable node, a full store and an old version', () => {
   const findings = new LastingFindings()
   const of = (status: MemberStatus) =>
     findings.of({ name: 'a', status: status, pace: pace() }, 0).map(({ is }) => is)
@@ -92,7 +92,7 @@ it('tells at once what stops selling, and what a node is', () => {
   expect(of(status({ version: '3.4.23' }))).toEqual(['old-version'])
 })
 
-it('asks for a newer etcd where users can read too much, and only if the cluster has users', () => {
+it('asks for a newer etcd if users can read more than they should, but only if the cluster has users', () => {
   const found = (more: Parameters<typeof status>[0]) =>
     new LastingFindings().of({ name: 'a', status: status(more), pace: pace() }, 0)
   expect(found({ version: '3.6.13', hasUsers: true })).toEqual([{ is: 'users-read-too-much' }])
@@ -101,7 +101,7 @@ it('asks for a newer etcd where users can read too much, and only if the cluster
   expect(found({ version: '3.6.10', hasUsers: true })).toEqual([{ is: 'old-version' }])
 })
 
-it('excuses an ordered change of the leader while the old leader is silent, and after its restart', () => {
+it('ignores a requested leader change while the old leader is unreachable and after it restarts', () => {
   const findings = new LastingFindings()
   const a = { name: 'a', status: status(), pace: pace({ leaderChanges: 4 }) }
   const beside = (other: NodePerformance | undefined, now: number) =>

@@ -27,15 +27,15 @@ const isAboutCertificate = (problem: string) => /certificate/i.test(problem) && 
 type ObservedNode = Pick<MonitoredNode, 'name' | 'status' | 'pace'>
 
 /**
- * @param onPurpose how many of the leader's recent changes were ordered
- * @returns what is wrong with a node now
+ * @param onPurpose how many of the recent leader changes were requested
+ * @returns the node's current problems
  */
 function findingsOf({ status, pace }: ObservedNode, all: readonly ObservedNode[], onPurpose: number): ClusterFinding[] {
-  // This terminal cannot ask the member, which does not mean that it is unhealthy.
+  // This terminal cannot query the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
-  // One member's alarm stops the writes of all, and all hold the same data.
+  // An alarm on one member blocks writes on all of them, and they all hold the same data.
   const isFull = all.some(node => node.status?.answers && node.status.alarms?.includes('NOSPACE'))
   const above = (is: ClusterFinding['is'], value: number | undefined, limit: number): ClusterFinding[] =>
     value !== undefined && value > limit ? [{ is, value, limit }] : []
@@ -64,7 +64,7 @@ function aboutVersion({ version, hasUsers }: MemberStatus & { answers: true }): 
   return hasUsers && !keepsUsersApart(version) ? [{ is: 'users-read-too-much' }] : []
 }
 
-/** Findings that must last ten minutes, as in etcd's alerts: one slow write does not make a slow disk. */
+/** Findings that must persist for ten minutes, as in etcd's alerts. One slow write does not mean that the disk is slow. */
 const measured: readonly ClusterFinding['is'][] = [
   'little-space',
   'slow-disk',
@@ -75,15 +75,15 @@ const measured: readonly ClusterFinding['is'][] = [
 ]
 const lastsMs = 10 * 60_000
 
-/** Hides measured findings until they have lasted. A missing answer neither starts nor ends one. */
+/** Suppresses measured findings until they have lasted long enough. A missed response neither starts nor ends a finding. */
 export class LastingFindings {
   /** The current measured findings and when each began, by node and kind. */
   #begun = new Map<string, { finding: ClusterFinding; at: number }>()
   #handOvers = new HandOvers()
 
   /**
-   * @param now milliseconds on a clock that never jumps
-   * @param all the cluster's nodes, with this one
+   * @param now milliseconds on a monotonic clock
+   * @param all the cluster's nodes, including this one
    */
   of(node: ObservedNode, now: number, all: readonly ObservedNode[] = [node]): ClusterFinding[] {
     const found = findingsOf(node, all, this.#handOvers.among(all, now))

@@ -2,14 +2,14 @@ import type { MonitoredNode } from './node'
 import { countsOverMs } from './pace'
 
 /**
- * Counts the ordered changes of the leader. Only the old leader counts one, so this remembers it while that node is silent,
- * and after its restart.
+ * Counts requested leader changes. Only the old leader records such a change, so this class remembers it while that node
+ * is unreachable and after it restarts.
  */
 export class HandOvers {
   #counted = new Map<string, number>()
   #seenAt: number[] = []
 
-  /** @param now milliseconds on a clock that never jumps */
+  /** @param now milliseconds on a monotonic clock */
   among(nodes: readonly Pick<MonitoredNode, 'name' | 'pace'>[], now: number): number {
     let told = 0
     for (const { name, pace } of nodes) {
@@ -18,7 +18,7 @@ export class HandOvers {
       this.#counted.set(name, pace.handOvers)
       told += pace.handOvers
     }
-    // The other nodes forget the change at one of their next readings.
+    // The change drops out of the other nodes' counts at one of their next readings.
     this.#seenAt = this.#seenAt.filter(at => now - at < countsOverMs + 60_000)
     return Math.max(told, this.#seenAt.length)
   }

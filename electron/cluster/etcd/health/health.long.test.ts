@@ -12,7 +12,7 @@ import { readMeasurements } from './measurements'
 
 const nameOf = (endpoint: string) => endpoint
 
-/** Resolves with how long it took until `quorum` is shown. */
+/** Resolves with the time taken to reach the given `quorum` state. */
 const untilShown = (health: HealthWatch, quorum: HealthWatch['quorum']): Promise<number> =>
   new Promise(resolve => {
     const begun = performance.now()
@@ -32,7 +32,7 @@ const nodeAt = (cluster: TestCluster, endpoint: string | undefined) => {
 }
 
 describe('the health of three nodes', () => {
-  it('says of each who it is, what it does and how fast its disk is', async () => {
+  it('reports each node’s identity, role and disk speed', async () => {
     await using cluster = await startCluster({ nodes: 3 })
     const connection = cluster.connection()
     const health = watchHealth({ connection, nameOf })
@@ -48,7 +48,7 @@ describe('the health of three nodes', () => {
     health.close()
   })
 
-  it('tells a lost quorum within three seconds, as an election first, and its return within two', async () => {
+  it('reports a lost quorum within three seconds, first as an election, and its recovery within two', async () => {
     await using cluster = await startCluster({ nodes: 3 })
     const health = watchHealth({ connection: cluster.connection(), nameOf })
     await eventually(() => expect(health.nodes).toHaveLength(3))
@@ -66,7 +66,7 @@ describe('the health of three nodes', () => {
     health.close()
   })
 
-  it('names the node that died, and asks no node more than twice a second however many look', async () => {
+  it('identifies a dead node, and polls each node at most twice a second however many pages are open', async () => {
     await using cluster = await startCluster({ nodes: 3 })
     const connection = cluster.connection()
     const health = watchHealth({ connection, nameOf })
@@ -93,7 +93,7 @@ describe('the health of three nodes', () => {
   })
 })
 
-it('tells a certificate that has expired from a node that is gone', async () => {
+it('distinguishes an expired certificate from an unreachable node', async () => {
   const authority = await makeAuthority('Orpheum', { until: new Date(Date.now() + 86_400_000) })
   const certificate = await makeNodeCertificate(authority, ['127.0.0.1'], {
     until: new Date(Date.now() - 1_000),
@@ -113,7 +113,7 @@ it('tells a certificate that has expired from a node that is gone', async () => 
   connection.close()
 })
 
-describe('the health of a node with users, to one who may only sell', () => {
+describe('the health of a node with users, as seen by a user who may only sell', () => {
   const watchAsTill = async ({ endpoint }: SecuredNode) => {
     const users = await demandSignIn({ endpoint }, { till: 'secret' })
     const credentials = { username: 'till', password: 'secret' }
@@ -135,7 +135,7 @@ describe('the health of a node with users, to one who may only sell', () => {
     }
   }
 
-  it('is what the node measures of itself, and its alarms', async () => {
+  it('comes from the node’s metrics and alarms', async () => {
     await using node = await startSecuredNode()
     const root = new Etcd3({ hosts: node.endpoint })
     await root.maintenance.alarm({ action: 'Activate', alarm: 'Nospace' })
@@ -153,7 +153,7 @@ describe('the health of a node with users, to one who may only sell', () => {
     })
   })
 
-  it('is not known where the node keeps its measurements to itself', async () => {
+  it('is unknown if the node does not expose its metrics', async () => {
     await using node = await startSecuredNode({ hidesMeasurements: true })
     await using till = await watchAsTill(node)
     await eventually(() => expect(till.node()?.status).toMatchObject({ answers: true, alarms: [] }))
@@ -162,7 +162,7 @@ describe('the health of a node with users, to one who may only sell', () => {
   })
 })
 
-/** How often a node was asked for its status, as it counts itself. */
+/** The number of status requests that a node has received, according to its metrics. */
 async function questions(connection: Connection, endpoint: string): Promise<number> {
   const text = await connection.care.metrics(endpoint)
   expect(readMeasurements(text).startedAt).toBeGreaterThan(0)

@@ -10,13 +10,13 @@ export type { MonitoredNode, Quorum }
 export interface HealthWatch {
   readonly quorum: Quorum
   readonly nodes: readonly MonitoredNode[]
-  /** Whether this terminal's user may do maintenance and take backups: true until a node refuses. */
+  /** Whether this terminal's user may run maintenance and take backups. True until a node denies permission. */
   readonly mayMaintain: boolean
-  /** @returns the way to stop listening */
+  /** @returns a function that removes the listener */
   onChange(listener: () => void): () => void
   /** For an open health page: polls the nodes every second until the returned function is called. */
   lookClosely(): () => void
-  /** Measures the nodes now, after something has changed them. */
+  /** Measures the nodes immediately, for use after they have changed. */
   refresh(): Promise<void>
   close(): void
 }
@@ -53,7 +53,7 @@ export function watchHealth({ connection, ...naming }: Naming & { connection: Co
     await book.askMore()
     tell()
   }
-  /** One round at a time, so that a slow node is not asked again before it answered. */
+  /** Run one round at a time, so that a slow node is not polled again before it has responded. */
   const lookIn = (ms: number) => {
     if (asking || closed) return
     clearTimeout(timer)

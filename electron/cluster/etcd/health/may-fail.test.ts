@@ -15,6 +15,6 @@ it.each([
   ['three of which two are silent', [...on('a'), silent, silent], { computers: -1, nodes: -1 }],
   ['three whose computers nobody knows', on(undefined, undefined, undefined), { computers: 1, nodes: 1 }],
   ['none', [], { computers: -1, nodes: -1 }],
-])('counts what may still fail of %s', (_, voters, expected) => {
+])('counts the failures that can be tolerated with %s', (_, voters, expected) => {
   expect(mayFail(voters)).toEqual(expected)
 })

@@ -1,6 +1,6 @@
 import { majorityOf } from '#shared/cluster/quorum'
 
-/** A member with a vote. */
+/** A voting member. */
 interface Voter {
   answers: boolean
   /** If unknown, the member is assumed to have a computer to itself. */
@@ -8,9 +8,9 @@ interface Voter {
 }
 
 /**
- * How many more computers, or nodes, may fail without losing the quorum. Assumes the worst case: the computers with the
- * most nodes fail first. Three nodes on one computer count as one computer.
- * @returns -1 when there is no quorum now
+ * How many more computers, or nodes, can fail without losing the quorum. Assumes the worst case, in which the computers
+ * with the most nodes fail first. Three nodes on one computer count as one computer.
+ * @returns -1 if there is currently no quorum
  */
 export function mayFail(voters: readonly Voter[]): { computers: number; nodes: number } {
   const majority = majorityOf(voters.length)

@@ -14,7 +14,7 @@ etcd_server_leader_changes_seen_total 3
 process_start_time_seconds 1.79755307501e+09
 `
 
-it('takes the figures out of what a member says', () => {
+it('parses a member’s metrics', () => {
   const read = readMeasurements(text)
   expect(read).toMatchObject({ quotaBytes: 4 * 1024 ** 3, leaderChanges: 3, startedAt: 1797553075.01 })
   expect([...read.fsync]).toEqual([
@@ -25,22 +25,22 @@ it('takes the figures out of what a member says', () => {
   expect([...read.peerRoundTrip]).toEqual([[0.0001, 7]])
 })
 
-describe('the time that 99 in 100 stay below', () => {
+describe('the 99th percentile', () => {
   const counts = (...entries: [number, number][]) => new Map(entries)
   const inf = Number.POSITIVE_INFINITY
 
-  it('lies between the bounds it was counted in', () => {
+  it('lies within the bounds of its bucket', () => {
     expect(quantileMs(undefined, counts([0.001, 0], [0.002, 100], [inf, 100]), 0.5)).toBe(1.5)
   })
 
-  it('is of what was counted since the reading before', () => {
+  it('covers only the samples since the previous reading', () => {
     const before = counts([0.001, 1_000], [0.002, 1_000], [inf, 1_000])
     const after = counts([0.001, 1_000], [0.002, 1_010], [inf, 1_010])
     expect(quantileMs(before, after, 0.99)).toBeCloseTo(1.99)
     expect(quantileMs(after, after, 0.99)).toBeUndefined()
   })
 
-  it('is at least the highest bound for what was slower than all', () => {
+  it('is at least the highest bound for samples above all bounds', () => {
     expect(quantileMs(undefined, counts([0.001, 0], [8.192, 5], [inf, 100]), 0.99)).toBe(8_192)
   })
 })

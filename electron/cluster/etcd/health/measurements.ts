@@ -3,15 +3,15 @@ import type { MemberDetails } from '../model'
 /** Cumulative counts by upper bound, in seconds, as Prometheus keeps them. */
 export type Histogram = ReadonlyMap<number, number>
 
-/** What a member measures of itself, counted since it started. */
+/** A member's metrics, accumulated since it started. */
 export interface Measurements {
-  /** Seconds since the epoch: after a restart everything is counted from zero. */
+  /** Seconds since the epoch. All counters reset to zero on a restart. */
   startedAt: number
   /** The same details as in a status, which not every user may request. */
   details: Omit<MemberDetails, 'alarms'>
   quotaBytes: number
   leaderChanges: number
-  /** How often the member handed over the lead because somebody asked it to. */
+  /** How often the member has transferred leadership on request. */
   handOvers: number
   proposalsPending: number
   proposalsFailed: number
@@ -19,7 +19,7 @@ export interface Measurements {
   /** How long the disk took to sync a write, and to commit a batch of writes to the database. */
   fsync: Histogram
   commit: Histogram
-  /** To the other members. */
+  /** The round-trip time to the other members. */
   peerRoundTrip: Histogram
 }
 
@@ -49,8 +49,8 @@ const handOver = /grpc_code="OK",grpc_method="MoveLeader"/
 const sample = /^(\w+)(?:\{(.*)\})? (\S+)/
 
 /**
- * Takes these two dozen figures out of a member's `/metrics`, which has some 1,600 lines of them. Names: etcd 3.5
- * `server/etcdserver/metrics.go`, `server/storage/{wal,backend}/metrics.go`,
+ * Extracts these two dozen values from a member's `/metrics`, which is about 1,600 lines long. The names come from etcd
+ * 3.5 `server/etcdserver/metrics.go`, `server/storage/{wal,backend}/metrics.go` and
  * `server/etcdserver/api/rafthttp/metrics.go`.
  */
 export function readMeasurements(text: string): Measurements {

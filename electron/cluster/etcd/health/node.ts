@@ -4,21 +4,21 @@ import type { NodePerformance } from './pace'
 
 /** One member of the cluster, as this terminal sees it. */
 export interface MonitoredNode {
-  /** What people call it: its own name, or its address where it has none. */
+  /** The display name: the node's name, or its address if it has none. */
   name: string
   /** Undefined if this terminal has no address for the member. */
   endpoint: string | undefined
-  /** The computer it runs on, as its peers reach it; undefined until the cluster said so. */
+  /** The host that it runs on, as addressed by its peers. Undefined until the cluster has reported it. */
   computer: string | undefined
   memberId: string | undefined
-  /** Undefined for a member that cannot be asked from here. */
+  /** Undefined if the member cannot be queried from this terminal. */
   status: MemberStatus | undefined
-  /** When the node began to answer, or stopped: milliseconds since the epoch. */
+  /** When the node started or stopped responding, in milliseconds since the epoch. */
   since: number
-  /** Undefined where its measurements cannot be reached. */
+  /** Undefined if its metrics are unreachable. */
   pace: NodePerformance | undefined
   /** False for a learner, which does not affect the quorum. */
   votes: boolean
-  /** What is wrong with it. */
+  /** The node's current problems. */
   findings: readonly ClusterFinding[]
 }

@@ -34,7 +34,7 @@ it('counts each node once when a restore has given them new ids', async () => {
   expect(book.all.map(({ memberId }) => memberId)).toEqual(names.map(idOf))
 })
 
-it('measures a node again as soon as it is back, because its limit may be another', async () => {
+it('measures a node again as soon as it is back, because its quota may have changed', async () => {
   let answers = true
   const connection = {
     members: async () => [{ endpoint: endpointOf('a'), answers, version: '3.5.30' }],

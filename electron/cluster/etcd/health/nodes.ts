@@ -12,9 +12,12 @@ interface NodeMeasurement {
 type HealthConnection = Pick<Connection, 'members' | 'care' | 'endpoints'>
 
 export interface Naming {
-  /** What to call a node whose own name was never heard. */
+  /** The fallback name for a node that has never reported its own. */
   nameOf(endpoint: string): string
-  /** Where each computer runs one node behind a forwarded port: the computers' names, by endpoint. Only voters are listed then. */
+  /**
+   * The computers' names by endpoint, if each computer runs one node behind a forwarded port. In that case only voters
+   * are listed.
+   */
   computers?(): Record<string, string> | undefined
 }
 
@@ -28,7 +31,7 @@ export class NodeBook {
   #alarms: Awaited<ReturnType<HealthConnection['care']['alarms']>> | undefined
   #measured = new Map<string, NodeMeasurement>()
   #measuredTerm = 0
-  /** A node has begun to answer since the last measurements. It may have started with another quota. */
+  /** Whether a node has started responding since the last measurements. It may have started with a different quota. */
   #hasReturned = false
   #findings = new LastingFindings()
   /** The member id last seen at each endpoint, so that a dead node keeps its name. */
@@ -40,7 +43,7 @@ export class NodeBook {
     this.#naming = naming
   }
 
-  /** Asks each node how it is. */
+  /** Fetches each node's status. */
   async askStatus(): Promise<void> {
     this.#statuses = await this.#connection.members()
     for (const status of this.#statuses) {
@@ -49,12 +52,15 @@ export class NodeBook {
       this.#since.set(status.endpoint, { answers: status.answers, at: Date.now() })
       this.#hasReturned ||= status.answers
       const measured = this.#measured.get(status.endpoint)
-      // What was measured before a silence may be of a process that has ended.
+      // Measurements from before an outage may belong to a process that has since exited.
       if (measured) measured.last = undefined
     }
   }
 
-  /** A node is back or new, or there was an election and only the metrics show this user who leads. */
+  /**
+   * Whether a node has returned or joined, or there has been an election and this user can only see the leader in the
+   * metrics.
+   */
   get isOutdated(): boolean {
     const listed = this.#members.map(({ memberId }) => memberId)
     const isNew = (status: MemberStatus) =>
@@ -63,7 +69,7 @@ export class NodeBook {
     return this.#isToldLittle && this.#term > this.#measuredTerm
   }
 
-  /** Asks the cluster who belongs to it, and each node that answers for its measurements. */
+  /** Fetches the member list, and the metrics of each responding node. */
   async askMore(): Promise<void> {
     const { care } = this.#connection
     this.#measuredTerm = this.#term
@@ -130,7 +136,7 @@ export class NodeBook {
       .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   }
 
-  /** Completes a status that this user may not read in full from the node's public metrics. */
+  /** Fills in a status from the node's public metrics if this user may not read it in full. */
   #completed(status: MemberStatus): MemberStatus {
     if (!status.answers || !lacksDetails(status)) return status
     const own = ({ memberId }: { memberId: string }) => memberId === status.memberId || memberId === '0'
@@ -166,7 +172,7 @@ export class NodeBook {
   }
 }
 
-/** The member answers, but refuses this user its status. */
+/** The member responds, but denies this user access to its status. */
 const lacksDetails = (status: MemberStatus): boolean => status.answers && status.version === undefined
 
 const computerOf = ({ peerUrls: [url] }: EtcdMember): string | undefined =>

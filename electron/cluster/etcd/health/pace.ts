@@ -3,7 +3,7 @@ import { type Histogram, type Measurements, quantileMs } from './measurements'
 /** A member's recent performance: 99th percentiles over five minutes, and counts over fifteen. */
 export interface NodePerformance {
   quotaBytes: number
-  /** Undefined when there was nothing to time. */
+  /** Undefined if there were no samples. */
   fsyncMs: number | undefined
   commitMs: number | undefined
   peerMs: number | undefined
@@ -18,13 +18,13 @@ export interface NodePerformance {
 const timesOverMs = 5 * 60_000
 export const countsOverMs = 15 * 60_000
 
-/** Works out a member's pace from its last readings. */
+/** Computes a member's recent performance from its latest readings. */
 export class PaceKeeper {
   #readings: { at: number; measured: Measurements }[] = []
 
-  /** @param at on any clock that never jumps, in milliseconds */
+  /** @param at milliseconds on a monotonic clock */
   add(at: number, measured: Measurements): NodePerformance {
-    // A member that was started again counts from zero, and so do we.
+    // A restarted member's counters begin at zero, so discard the earlier readings.
     if (this.#readings.at(-1)?.measured.startedAt !== measured.startedAt) this.#readings = []
     this.#readings.push({ at, measured })
     // Keep one reading older than the window, as its baseline.

@@ -8,11 +8,12 @@ import { ClusterFailure, type Connection } from '../model'
 export type Quorum = 'there' | 'electing' | 'lost'
 
 const askEveryMs = 1_000
-/** With this deadline, a quorum lost right after an answer is reported as lost 2.8 s later. */
+/** With this deadline, a quorum that is lost just after a response is reported as lost 2.8 s later. */
 const deadlineMs = 900
 
 /**
- * Sends a no-op write, which needs a quorum with working disks, whenever no other write was confirmed for a second.
+ * Sends a no-op write whenever no other write has been confirmed for a second. The write needs a quorum with working
+ * disks.
  * @param onChange called when the state changes; the initial state is `there`
  */
 export function watchQuorum(
@@ -32,7 +33,7 @@ export function watchQuorum(
         continue
       }
       const before: Quorum = quorum
-      // After a missed answer, ask all members at once: several may be silent, and any one answer is enough.
+      // After a missed response, query all members concurrently. Several may be down, and one response is enough.
       const answered = await isAnswered(connection, before !== 'there')
       quorum = answered ? 'there' : before === 'there' ? 'electing' : 'lost'
       if (signal.aborted) return
@@ -46,7 +47,7 @@ export function watchQuorum(
   return { close: () => closing.abort() }
 }
 
-/** A refusal counts as an answer here. Selling reports refused writes. */
+/** A rejection counts as a response here. The sales code reports rejected writes. */
 async function isAnswered(connection: Pick<Connection, 'confirm'>, atOnce: boolean): Promise<boolean> {
   const late = new AbortController()
   const answer = connection.confirm({ deadlineMs, atOnce }).then(

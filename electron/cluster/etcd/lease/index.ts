@@ -4,20 +4,20 @@ import { ClusterFailure, type Connection } from '../model'
 export interface KeepLeaseOptions {
   ttlSeconds: number
   log: Log
-  /** Called at most once: the lease is over, or has not been renewed for its whole time by our monotonic clock. */
+  /** Called at most once, when the lease has ended or has not been renewed for a full TTL by our monotonic clock. */
   onLost(failure: ClusterFailure): void
 }
 
 export interface KeptLease {
   readonly leaseId: string
-  /** Ends the lease, and with it every key on it. */
+  /** Revokes the lease, which deletes all keys attached to it. */
   close(): Promise<void>
 }
 
 /**
- * Grants a lease and renews it at a third of its time until it is closed or lost. What is on it, and whether a lost
- * one is replaced, is the caller's business.
- * @throws ClusterFailure when the lease is not granted.
+ * Grants a lease and renews it every third of its TTL until it is closed or lost. The caller decides which keys to attach
+ * and whether to replace a lost lease.
+ * @throws ClusterFailure if the lease is not granted.
  */
 export async function keepLease(connection: Connection, options: KeepLeaseOptions): Promise<KeptLease> {
   const { ttlSeconds, log, onLost } = options

@@ -15,8 +15,8 @@ beforeAll(async () => {
 
 const options = { ttlSeconds: 3, log: quietLog }
 
-describe('a lease that is kept', () => {
-  it('outlives its time, and ends its keys when it is closed', async () => {
+describe('a lease that is kept alive', () => {
+  it('outlives its TTL, and deletes its keys when it is closed', async () => {
     const connection = cluster.connection()
     const onLost = vi.fn()
     const lease = await keepLease(connection, { ...options, onLost })
@@ -31,7 +31,7 @@ describe('a lease that is kept', () => {
     expect(onLost).not.toHaveBeenCalled()
   })
 
-  it('says that it was ended by somebody else', async () => {
+  it('reports being revoked by another client', async () => {
     const connection = cluster.connection()
     const onLost = vi.fn<(failure: ClusterFailure) => void>()
     const lease = await keepLease(connection, { ...options, onLost })
@@ -40,7 +40,7 @@ describe('a lease that is kept', () => {
     expect(onLost.mock.calls[0]?.[0]).toMatchObject({ kind: 'refused', reason: 'lease-not-found' })
   })
 
-  it('says that it was not renewed when its time is over by our own clock', async () => {
+  it('reports that it was not renewed once its TTL has passed on the local clock', async () => {
     const [endpoint = ''] = cluster.endpoints
     await using proxy = await startFaultProxy(endpoint)
     const connection = cluster.connection(undefined, { endpoints: [proxy.address] })
@@ -55,7 +55,7 @@ describe('a lease that is kept', () => {
     expect(afterMs).toBeLessThan(promisedMs(options.ttlSeconds * 1_000 + 1_000))
   })
 
-  it('is not granted where nobody answers', async () => {
+  it('is not granted if the cluster is unreachable', async () => {
     const [endpoint = ''] = cluster.endpoints
     await using proxy = await startFaultProxy(endpoint)
     proxy.refuse()

@@ -12,7 +12,7 @@ const home = mkdtempSync(join(tmpdir(), 'cut-short-'))
 const built = join(home, 'built')
 const root = join(import.meta.dirname, '../../../..')
 
-// The process and its supervisor start thirteen times. A bundle starts in a fraction of the time that their sources take.
+// The process and its supervisor are started thirteen times, and a bundle starts much faster than the sources.
 beforeAll(async () => {
   const input = ['electron/tools/testing/resizing-process.ts', 'electron/cluster/etcd/local/supervisor.ts']
   const output = { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
@@ -24,8 +24,9 @@ beforeAll(async () => {
 afterAll(() => rmSync(home, { recursive: true, force: true, maxRetries: 20 }))
 
 /**
- * Starts the cluster in a child process, sells, and resizes it. If `step` is given, everything is killed after it.
- * @returns what the process found at its start, and how it ended
+ * Starts the cluster in a child process, makes sales and resizes it. If `step` is given, everything is killed after that
+ * step.
+ * @returns the state that the process found at startup, and how it exited
  */
 async function resizeIn(dataDir: string, size: number, step = '') {
   const script = join(built, 'resizing-process.js')
@@ -40,9 +41,10 @@ async function resizeIn(dataDir: string, size: number, step = '') {
 const killed = { endedBy: 'SIGKILL' }
 const finished = { endedBy: null }
 
-// Side by side, because each mostly waits: etcd changes its members only when all were in touch for five seconds.
-describe.concurrent('a cluster that is killed while it changes its size', () => {
-  it('starts again wherever its growth was cut short, has what was sold, and grows when asked again', {
+// These run concurrently because they mostly wait: etcd only changes its membership once all members have been connected
+// for five seconds.
+describe.concurrent('a cluster that is killed during a resize', () => {
+  it('restarts after being killed at any step of growing, keeps its sales, and grows on a retry', {
     timeout: 120_000,
   }, async ({ expect }) => {
     const dataDir = mkdtempSync(join(home, 'growing-'))
@@ -61,7 +63,7 @@ describe.concurrent('a cluster that is killed while it changes its size', () => 
     expect(await resize(3)).toEqual({ nodes: 3, voters: 3, sales: 6, ...finished })
   })
 
-  it('starts again wherever its shrinking was cut short, has what was sold, and shrinks when asked again', {
+  it('restarts after being killed at any step of shrinking, keeps its sales, and shrinks on a retry', {
     timeout: 120_000,
   }, async ({ expect }) => {
     const dataDir = mkdtempSync(join(home, 'shrinking-'))

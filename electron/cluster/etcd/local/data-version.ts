@@ -8,8 +8,8 @@ import { dataPathsIn } from './node-folders'
 import { compareVersions, minorOf } from './obtain/versions'
 
 /**
- * Where etcd notes the version of its data (etcd, server/storage/schema/bucket.go). A restore removes the first; the
- * second is there from 3.6 on.
+ * The keys in which etcd records its data version (etcd, server/storage/schema/bucket.go). A restore removes the first,
+ * and the second exists from 3.6 onwards.
  */
 const notes = [
   ['cluster', 'clusterVersion'],
@@ -17,10 +17,10 @@ const notes = [
 ] as const
 
 /**
- * The oldest etcd that may open this data, such as `3.6`. The data itself is asked, so the answer is right whichever
- * release or tool wrote it.
- * @param data a data folder, or a backup
- * @returns undefined where there is no data, or it does not say
+ * The oldest etcd version that can open this data, such as `3.6`. It is read from the data itself, so it is correct
+ * whichever release or tool wrote the data.
+ * @param data a data folder or a backup
+ * @returns undefined if there is no data, or it has no version
  */
 export async function versionOfData(data: string): Promise<string | undefined> {
   const nodes = await dataPathsIn(join(data, 'etcd')).catch(() => [])
@@ -30,7 +30,7 @@ export async function versionOfData(data: string): Promise<string | undefined> {
   return versions.sort(compareVersions).at(-1)
 }
 
-/** @param tried a sentence about each etcd that was looked at */
+/** @param tried a message for each etcd that was considered */
 export function needsNewer(data: string, needed: string, tried: readonly Message[]): LocalClusterFailure {
   return new LocalClusterFailure(
     'etcd-unfit',

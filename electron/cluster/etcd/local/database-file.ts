@@ -1,17 +1,17 @@
 import type { FileHandle } from 'node:fs/promises'
 import { open } from '../../../platform/os/file-system'
 
-/** The layout of bbolt, etcd's database format (bbolt, db.go, page.go and bucket.go). All sizes are bytes. */
+/** The layout of bbolt, etcd's database format (bbolt, db.go, page.go and bucket.go). All sizes are in bytes. */
 const pageHeader = { flagsAt: 8, countAt: 10, overflowAt: 12, size: 16 }
 const meta = { magicAt: 16, pageSizeAt: 24, rootAt: 32, transactionAt: 64, size: 80 }
 const element = { positionAt: 4, keySizeAt: 8, valueSizeAt: 12, size: 16 }
 const bucketHeaderSize = 16
 const magic = 0xed0cdaed
 const leafFlag = 2
-/** No page of a small bucket is longer; a larger figure means damage. */
+/** The maximum page size for a small bucket. A larger value indicates corruption. */
 const mostPageBytes = 1024 * 1024
 
-/** Whether a file that begins with these bytes is a database of etcd. A snapshot is one, too. */
+/** Whether a file that begins with these bytes is an etcd database, which includes snapshots. */
 export const beginsLikeDatabase = (start: Buffer): boolean =>
   start.length >= meta.magicAt + 4 && start.readUInt32LE(meta.magicAt) === magic
 
@@ -49,12 +49,12 @@ async function bucketPage(file: FileHandle, name: string): Promise<Buffer | unde
     const morePages = (await read(at, pageHeader.size)).readUInt32LE(pageHeader.overflowAt)
     return read(at, (1 + morePages) * pageSize)
   }
-  // The first two pages take turns in naming the page that lists the buckets.
+  // The first two pages take turns holding the pointer to the page that lists the buckets.
   const second = await read(pageSize, meta.size)
   const transactionOf = (one: Buffer) => one.readBigUInt64LE(meta.transactionAt)
   const newest = beginsLikeDatabase(second) && transactionOf(second) > transactionOf(first) ? second : first
   const header = valueIn(await page(newest.readBigUInt64LE(meta.rootAt)), name)
-  // A bucket without a page of its own stands right behind its header.
+  // A bucket without its own page is stored inline, directly after its header.
   const own = header?.readBigUInt64LE(0)
   return own ? page(own) : header?.subarray(bucketHeaderSize)
 }

@@ -18,7 +18,7 @@ it.each([
   expect(quotaFor(dataPath, 'member', 1_000)).toBe(quotaBytes)
 })
 
-it('gives a node that joins more than the quota of a venue that has grown twice', () => {
+it('gives a joining node a larger quota than a venue whose quota has doubled twice', () => {
   const empty = join(tmpdir(), 'box-office-no-such-node')
   expect(quotaFor(empty, 'newcomer')).toBeGreaterThan(4 * quotaFor(empty, 'founder'))
 })

@@ -14,12 +14,13 @@ export const databasePath = (dataPath: string): string => join(dataPath, 'member
 export const databaseBytes = (dataPath: string): number =>
   statSync(databasePath(dataPath), { throwIfNoEntry: false })?.size ?? 0
 
-/** Whether a node's next start gives it a larger quota. */
+/** Whether a node will get a larger quota at its next start. */
 export const hasOutgrown = (quotaBytes: number, fileBytes: number): boolean => fileBytes > quotaBytes / 2
 
 /**
- * The quota with which a node starts: it doubles until at least half of it is free. etcd cannot change it while it runs.
- * The smallest quota stops the whole cluster, so a node that has yet to copy the others' data gets room for any venue.
+ * A node's quota, doubled until the database uses at most half of it. etcd cannot change the quota while running. Writes
+ * stop for the whole cluster when any node reaches its quota, so a node that has yet to copy the others' data gets a
+ * quota large enough for any venue.
  */
 export function quotaFor(dataPath: string, as: StartsAs, leastBytes = firstQuotaBytes): number {
   const fileBytes = databaseBytes(dataPath)
@@ -29,5 +30,5 @@ export function quotaFor(dataPath: string, as: StartsAs, leastBytes = firstQuota
   return quotaBytes
 }
 
-/** How much longer than an empty one a node may take to answer: it indexes all keys first. Slow computers need 30 s a GiB. */
+/** The extra startup time allowed for a node to index its keys before it responds. Slow computers need 30 s per GiB. */
 export const indexingMs = (fileBytes: number): number => Math.round((90_000 * fileBytes) / gibibyte)

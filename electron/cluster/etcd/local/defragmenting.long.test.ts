@@ -15,7 +15,7 @@ import { obtainEtcd, startLocalCluster } from '.'
 import { databasePath } from './database-size'
 import { nodeDataPath } from './node-arguments'
 
-it('has every key after a power cut during a defragmentation, and clears the half-made file away', {
+it('keeps every key after a power cut during defragmentation, and removes the partial file', {
   timeout: 120_000,
 }, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'box-office-defragmenting-'))
@@ -56,7 +56,7 @@ it('has every key after a power cut during a defragmentation, and clears the hal
   expect(halfMade()).toEqual([])
 })
 
-it('waits for a defragmentation while other calls to that node time out, and sends it no write meanwhile', async () => {
+it('waits for a defragmentation while other calls to that node time out, and sends it no writes until then', async () => {
   await using cluster = await startCluster()
   const connection = cluster.connection()
   const write = () => connection.txn({ compare: [], success: [put('sale', '')] })
@@ -78,7 +78,7 @@ it('waits for a defragmentation while other calls to that node time out, and sen
   expect(await write()).toMatchObject({ succeeded: true })
 })
 
-it('goes on watching at another node while somebody else defragments its own', {
+it('moves its watch to another node when another client defragments the watched node', {
   timeout: 120_000,
 }, async () => {
   await using cluster = await startCluster({ nodes: 3 })
@@ -101,7 +101,7 @@ it('goes on watching at another node while somebody else defragments its own', {
   const others = (await connection.members()).filter(({ endpoint }) => endpoint !== busy)
   connection.moveTo({ endpoints: [...others.map(({ endpoint }) => endpoint), busy], isInOrder: true })
 
-  // A defragmentation waits for a backup that nobody reads. The node stays connected, and applies nothing.
+  // An unread backup stream blocks the defragmentation. The node stays connected but applies no changes.
   const client = new Etcd3({ hosts: busy })
   onTestFinished(() => client.close())
   const backup = await client.maintenance.snapshot()

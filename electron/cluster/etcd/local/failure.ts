@@ -2,15 +2,15 @@ import type { Message } from '#shared/base/message'
 import { coded, MessageError } from '#shared/languages/coded'
 
 /**
- * Why the embedded cluster cannot be had:
- * - `etcd-missing`: no source gave an etcd; the message lists what was tried and what a person can do;
- * - `etcd-unfit`: etcd is older than the data, or cannot run our nodes; the data is as it was;
- * - `checksum`: an archive is not the one that was published; both sums are in the message;
+ * Why the embedded cluster cannot start:
+ * - `etcd-missing`: no source provided an etcd; the message lists what was tried and what the user can do;
+ * - `etcd-unfit`: etcd is older than the data, or cannot run our nodes; the data is unchanged;
+ * - `checksum`: an archive does not match the published one; the message gives both checksums;
  * - `data-folder`: the folder or a file in it cannot be used;
  * - `in-use`: another running application owns the data folder;
- * - `port-taken`: one of the cluster's kept ports is held by another process;
+ * - `port-taken`: another process is using one of the cluster's saved ports;
  * - `data-lost`: too few nodes have all their data, so none was started;
- * - `not-started`: the nodes ran, but no quorum answered.
+ * - `not-started`: the nodes ran, but did not reach a quorum.
  */
 export type LocalClusterReason =
   | 'etcd-missing'
@@ -22,7 +22,7 @@ export type LocalClusterReason =
   | 'data-lost'
   | 'not-started'
 
-/** Everything `obtainEtcd` and `startLocalCluster` reject with; the message is a sentence for a person. */
+/** The only error that `obtainEtcd` and `startLocalCluster` reject with. Its message is meant for the user. */
 export class LocalClusterFailure extends MessageError {
   override readonly name = 'LocalClusterFailure'
   constructor(
@@ -34,7 +34,7 @@ export class LocalClusterFailure extends MessageError {
   }
 }
 
-/** The text of anything that was thrown. */
+/** The message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }

@@ -20,7 +20,7 @@ import { minorOf } from './obtain/versions'
 
 let home: string
 let real: EtcdBinary
-/** A data folder and a backup of the real etcd. */
+/** A data folder and a backup, both written by the real etcd. */
 let [written, backup] = ['', '']
 
 const freshFolder = () => mkdtempSync(join(home, 'folder-'))
@@ -48,7 +48,7 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-/** A data folder whose database says that it is of another version, as that etcd would have left it. */
+/** Creates a data folder whose database is marked as written by another etcd version. */
 function folderOf(version: string): string {
   const dataDir = freshFolder()
   cpSync(written, dataDir, { recursive: true, filter: path => !path.endsWith('wal') })
@@ -58,7 +58,7 @@ function folderOf(version: string): string {
   return dataDir
 }
 
-/** The real etcd under another version. `lines` may refuse its command line first. */
+/** Wraps the real etcd so that it reports another version. `lines` run first, and may reject its command line. */
 function realAs(version: string, ...lines: string[]): Promise<EtcdBinary> {
   const script = writeScript(
     join(freshFolder(), 'etcd'),
@@ -72,13 +72,13 @@ function realAs(version: string, ...lines: string[]): Promise<EtcdBinary> {
   return inspectEtcd(script)
 }
 
-describe('the version of data', () => {
+describe('the data version', () => {
   it('is read from a data folder and from a backup', async () => {
     expect(await versionOfData(written)).toBe(minorOf(real.version))
     expect(await versionOfData(backup)).toBe(minorOf(real.version))
   })
 
-  it('is unknown where there is no data, or damaged data', async () => {
+  it('is unknown if the data is missing or corrupt', async () => {
     const cut = folderOf('3.9')
     truncateSync(databaseOf(cut), 5_000)
     for (const data of [freshFolder(), join(home, 'missing'), import.meta.filename, cut])
@@ -86,16 +86,16 @@ describe('the version of data', () => {
   })
 })
 
-// The stand-ins are shell scripts, which Windows does not run.
+// The stubs are shell scripts, which Windows cannot run.
 const onWindows = process.platform === 'win32'
 
-describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no shell script)', () => {
+describe.skipIf(onWindows)('an etcd that is older than the data (Windows cannot run shell scripts)', () => {
   const needs = (version: string) => ({
     reason: 'etcd-unfit',
     message: expect.stringContaining(`requires etcd ${version} or later. It is not damaged`),
   })
 
-  it('is passed over for one that fits, even for one with known faults', async () => {
+  it('is skipped in favour of a compatible one, even one with known bugs', async () => {
     const cacheDir = freshFolder()
     await using mirror = await serveReleases((_path, response) => response.writeHead(404).end())
     const environment = {
@@ -113,7 +113,7 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
     expect(await obtain(folderOf('3.5'))).toMatchObject({ version: '3.5.30' })
   })
 
-  it('is not run by a node agent either, although another computer has only that one', async () => {
+  it('is not run by a node agent either, even if another computer has no other version', async () => {
     const folder = folderOf('3.6')
     writeEtcd(join(folder, 'programs', '3.5', 'etcd'), '3.5.30')
     const environment = { ETCD_BIN: writeEtcd(join(freshFolder(), 'etcd'), '3.6.14') }
@@ -126,7 +126,7 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
     expect(await programs.forNode(roster, () => roster)).toMatchObject({ version: '3.6.14' })
   })
 
-  it('is not started, and the till says which is needed and offers no restore', async () => {
+  it('is not started, and the till names the required version without offering a restore', async () => {
     const dataDir = folderOf('3.9')
     const before = readFileSync(databaseOf(dataDir))
     await expect(start({ dataDir, binary: real })).rejects.toMatchObject(needs('3.9'))
@@ -136,7 +136,7 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
     expect(readFileSync(databaseOf(dataDir)).equals(before)).toBe(true)
   })
 
-  it('restores no backup', async () => {
+  it('cannot restore a backup', async () => {
     const dataDir = freshFolder()
     const binary = { ...real, version: '3.4.23' }
     const restored = restoreMembers(backup, await readOrDrawCluster(dataDir, 1), join(dataDir, 'etcd'), {
@@ -146,7 +146,7 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
     expect(existsSync(join(dataDir, 'etcd'))).toBe(false)
   })
 
-  it('gives way to a newer one at a start, and starts no further node once it has replaced that', async () => {
+  it('is skipped for a newer one at startup, and starts no more nodes if it later overwrites the newer one', async () => {
     const newer = await realAs(real.version)
     const binary = await inspectEtcd(writeEtcd(join(freshFolder(), 'etcd'), '3.4.23'))
     const cluster = await start({ dataDir: written, binary, findNewer: async () => newer })
@@ -157,14 +157,14 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows runs no
   })
 })
 
-describe.skipIf(onWindows)('an etcd that is newer than this application (Windows runs no script)', () => {
+describe.skipIf(onWindows)('an etcd that is newer than this application (Windows cannot run shell scripts)', () => {
   const refusing = (word: string, complaint: string) =>
     `case "$*" in *${word}*) echo '${complaint}' >&2; echo Usage: >&2; exit 2 ;; esac`
   const withoutFlag = (flag: string) => refusing(`--${flag}=`, `flag provided but not defined: -${flag}`)
   const withoutGate = (gate: string) =>
     refusing(gate, `invalid value "${gate}=true" for flag -feature-gates: unrecognized feature gate: ${gate}`)
 
-  it('runs without the feature gate and the setting that it no longer knows, and with all others', async () => {
+  it('runs without a feature gate and a setting that it no longer supports, but with all the others', async () => {
     const binary = await realAs('3.8.0', withoutGate('LeaseCheckpointPersist'), withoutFlag('host-whitelist'))
     await start({ dataDir: freshFolder(), binary })
     expect(readFileSync(`${binary.path}.line`, 'utf8').trim().split(' ')).toEqual(
@@ -172,7 +172,7 @@ describe.skipIf(onWindows)('an etcd that is newer than this application (Windows
     )
   })
 
-  it('is not started if it could not be told where the data is', async () => {
+  it('is not started if it does not support the data folder flag', async () => {
     const binary = await realAs('4.0.0', withoutFlag('data-dir'))
     await expect(start({ dataDir: freshFolder(), binary })).rejects.toMatchObject({
       reason: 'etcd-unfit',

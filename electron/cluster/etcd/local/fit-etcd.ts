@@ -18,13 +18,13 @@ export async function refuseOlderEtcd({ path, version }: EtcdBinary, data: strin
     throw needsNewer(data, needed, [coded.cluster.olderThanData(path, version)])
 }
 
-/** How etcd names what it does not know (Go's package flag; etcd, pkg/featuregate/feature_gate.go). */
+/** Matches etcd's error for an unknown flag or feature gate (Go's package flag; etcd, pkg/featuregate/feature_gate.go). */
 const complaint = /(?:flag provided but not defined: -+|unrecognized feature gate: )([\w-]+)/
 
 /**
- * Finds the settings and feature gates that an etcd newer than the known ones has dropped. It is shown a node's command
- * line with `--version`, which it checks before it prints its version and ends.
- * @throws LocalClusterFailure `etcd-unfit` when it lacks a flag that no node can do without
+ * Finds the settings and feature gates that have been dropped by an etcd newer than the known versions. It runs etcd with
+ * a node's command line plus `--version`, so etcd validates the flags, prints its version and exits.
+ * @throws LocalClusterFailure `etcd-unfit` if etcd lacks an essential flag
  */
 export async function unknownSettings(binary: EtcdBinary, cluster: ClusterFile, log: Log): Promise<string[]> {
   const { path, version } = binary

@@ -23,15 +23,15 @@ export function findNodes(cluster: ClusterFile, folder: string): FoundNode[] {
 export interface LocalNodeCopy {
   name: string
   data: NodeData
-  /** Where its log ends; absent where it has none. */
+  /** The end of its log, or undefined if it has no log. */
   end: LogEnd | undefined
-  /** How many of the `written` texts the node lacks; undefined if its log does not show that. */
+  /** How many of the `written` texts the node is missing, or undefined if its log cannot show this. */
   lacks: number | undefined
 }
 
 /**
- * Describes the data of each node in a data folder, the most advanced node first.
- * @param written texts that were written to the cluster, in their order
+ * Describes the data of each node in a data folder, the most up-to-date node first.
+ * @param written texts that were written to the cluster, in order
  * @throws LocalClusterFailure `data-folder`
  */
 export async function nodeCopies(dataDir: string, written: readonly string[] = []): Promise<LocalNodeCopy[]> {

@@ -1,4 +1,4 @@
-/** The embedded cluster: getting an etcd, and running three of it on this computer. */
+/** The embedded cluster: obtains an etcd binary and runs three nodes on this computer. */
 
 export { LocalClusterFailure, type LocalClusterReason } from './failure'
 export { type LocalNodeCopy, nodeCopies } from './found-nodes'

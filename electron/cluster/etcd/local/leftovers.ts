@@ -6,9 +6,9 @@ import { dataFolderFailure, LocalClusterFailure, messageOf } from './failure'
 import type { ProcessRecord } from './supervisor-protocol'
 
 /**
- * Ends what a killed supervisor left running on this data folder.
- * @throws LocalClusterFailure `in-use` when the application that started them still runs, or one of them cannot be
- *   ended.
+ * Stops the processes that a killed supervisor left running on this data folder.
+ * @throws LocalClusterFailure `in-use` if the application that started them is still running, or one of them cannot be
+ * stopped.
  */
 export async function endLeftovers(recordPath: string, log: Log): Promise<void> {
   const record = await readRecord(recordPath, log)
@@ -17,7 +17,7 @@ export async function endLeftovers(recordPath: string, log: Log): Promise<void> 
     throw new LocalClusterFailure('in-use', coded.cluster.runsElsewhere(record.owner.pid))
   }
   try {
-    // The supervisor first: it would start its nodes again.
+    // Stop the supervisor first, or it would restart its nodes.
     await endProcesses([record.supervisor])
     await endProcesses(record.nodes)
   } catch (error) {

@@ -8,18 +8,18 @@ export interface LogPosition {
 }
 
 /**
- * Positive if `one` is ahead of `other`, by the rule of elections. A later leader may have cut off an earlier leader's
- * entries, so the term counts before the index.
+ * Positive if `one` is ahead of `other` under Raft's election rule. A later leader may have truncated an earlier leader's
+ * entries, so the term takes precedence over the index.
  */
 export const compareLogs = (one: LogPosition, other: LogPosition): number =>
   one.term - other.term || one.index - other.index
 
-/** Where a node's log ends on disk. The node need not run; if it does, a partly written record is ignored. */
+/** Where a node's log ends on disk. The node need not be running. If it is, a partly written record is ignored. */
 export interface LogEnd {
-  /** Hexadecimal, as etcd's own tools write it. */
+  /** In hexadecimal, as shown by etcd's own tools. */
   memberId: string
   last: LogPosition
-  /** When the node last wrote to it. */
+  /** When the node last wrote to the log. */
   writtenAt: Date
 }
 
@@ -70,15 +70,15 @@ export function readLogEnd(dataPath: string): LogEnd | undefined {
 export const recordTypes = { metadata: 1, entry: 2, state: 3, checksum: 4, snapshot: 5 }
 
 interface LogRecord {
-  /** Where in the segment it begins. */
+  /** The record's offset in the segment. */
   at: number
   /** The leading numeric fields of the content, by protobuf field number. */
   numbers: (bigint | undefined)[]
 }
 
 /**
- * A segment begins with a checksum record of this size, which is skipped. On Windows, a running node has locked the
- * segment's first byte, and reading that byte fails.
+ * A segment begins with a checksum record of this size, which is skipped. On Windows, a running node locks the segment's
+ * first byte, so reading that byte fails.
  */
 const firstRecordBytes = 16
 const chunkBytes = 1024 * 1024
@@ -123,12 +123,12 @@ function lastRecords(file: number): Map<number, LogRecord> {
   return new Map([...found].map(([type, { at, head }]) => [type, { at, numbers: contentNumbers(head) }]))
 }
 
-/** Behind the length come the fields of the record: type and checksum, which are numbers, then its content. */
+/** The length is followed by the record's fields: the numeric type and checksum, then the content. */
 function contentNumbers(head: Buffer): (bigint | undefined)[] {
   return numbersIn(numbersIn(head.subarray(8)).text).numbers
 }
 
-/** The leading numeric fields of a message, by field number, and the content of its first other field. */
+/** Returns a message's leading numeric fields, by field number, and the content of its first non-numeric field. */
 export function numbersIn(bytes: Buffer): { numbers: (bigint | undefined)[]; text: Buffer } {
   const numbers: (bigint | undefined)[] = []
   let at = 0

@@ -5,10 +5,10 @@ import { readFile } from '../../../platform/os/file-system'
 import { logFolder } from './log-end'
 
 /**
- * Counts how many of these texts are missing from a stopped node's log. A log only ever loses its end, so the missing
- * texts are the last ones.
+ * Counts how many of these texts are missing from a stopped node's log. A log can only be truncated at the end, so the
+ * missing texts are the last ones.
  * @param texts in the order in which they were written to the cluster
- * @returns undefined where the log has none of them: it may begin after them
+ * @returns undefined if the log contains none of them, because it may begin after them
  */
 export async function missingAtEnd(dataPath: string, texts: readonly string[]): Promise<number | undefined> {
   const folder = logFolder(dataPath)

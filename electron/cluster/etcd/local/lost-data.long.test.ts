@@ -81,7 +81,7 @@ async function cutPower(cluster: LocalCluster): Promise<void> {
   await cluster.stop()
 }
 
-/** Three nodes of which node-3 hangs while the last ten of thirty sales are made; then the power goes. */
+/** Runs three nodes, freezes node-3 for the last ten of thirty sales, then cuts the power. */
 async function leaveOneBehind(): Promise<void> {
   const cluster = await start()
   await sell(cluster, 0, 20)
@@ -92,7 +92,7 @@ async function leaveOneBehind(): Promise<void> {
   await cutPower(cluster)
 }
 
-/** The only node with everything comes up a second late: the others would have agreed without it by then. */
+/** The only up-to-date node starts a second late, by which time the others could have elected a leader without it. */
 const late = (name: string): Partial<LocalClusterOptions> => ({
   onNode(event) {
     if (event.type !== 'started' || event.name !== name) return
@@ -109,14 +109,14 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(await using(cluster, sales)).toBe(30)
     expect(cluster.leftOut).toEqual(['node-2'])
 
-    // Another node takes its place, and votes.
+    // Another node replaces it and becomes a voter.
     await using(cluster, ({ care }) => replaceLeftOut(cluster, care))
     expect(cluster.leftOut).toEqual([])
     nodeOf(cluster, 'node-1').signal('SIGSTOP')
     expect(await using(cluster, sales)).toBe(30)
   })
 
-  it('brings a node up to date that was off for longer than the log goes back, and counts it as whole', async () => {
+  it('catches up a node that was down for longer than the log reaches back, and treats its data as intact', async () => {
     const first = await start()
     await sell(first, 0, 20)
     await expect.poll(() => nodeOf(first, 'node-3').pid).toBeDefined()
@@ -130,7 +130,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     const snapshotsOf = (name: string) => readdirSync(join(dataOf(name), 'member', 'snap')).filter(isSnapshot)
     expect([snapshotsOf('node-1').length > 0, snapshotsOf('node-3')]).toEqual([true, []])
 
-    // After their start, the others have only the log since their last snapshots.
+    // After restarting, the other nodes only have the log since their last snapshots.
     const second = await start()
     expect(second.leftOut).toEqual([])
     await eventually(() => expect(readLogEnd(dataOf('node-3'))?.last.index).toBeGreaterThan(tills * each))
@@ -142,7 +142,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(await using(third, sales)).toBe(20 + tills * each)
   })
 
-  it('keeps every sale when a node gets an older copy of its data back', async () => {
+  it('keeps every sale when a node’s data is replaced with an older copy', async () => {
     const cluster = await start()
     await sell(cluster, 0, 20)
     await cluster.stop()
@@ -158,7 +158,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(after.leftOut).toEqual(['node-2'])
   })
 
-  it('starts nobody where one of three has everything, and everything can be had from that one', async () => {
+  it('starts no node if only one of three has all the data, and can recover everything from that node', async () => {
     await leaveOneBehind()
     rmSync(dataOf('node-2'), { recursive: true })
     const made = Array.from({ length: 30 }, (_, n) => nameOf(n))
@@ -180,7 +180,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(await withRestored(path, options, sales)).toBe(30)
   })
 
-  it('does not start a node again whose data went while the others served', async () => {
+  it('does not restart a node that lost its data while the others were serving', async () => {
     const cluster = await start()
     await sell(cluster, 0, 5)
     rmSync(dataOf('node-2'), { recursive: true })
@@ -192,7 +192,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(await using(cluster, sales)).toBe(5)
   })
 
-  it('knows its nodes again without cluster.json', async () => {
+  it('recovers its node list without cluster.json', async () => {
     const cluster = await start()
     await sell(cluster, 0, 5)
     await cluster.stop()

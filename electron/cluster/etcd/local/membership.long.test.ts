@@ -75,8 +75,8 @@ const voters = async (connection: Connection) =>
 
 const quiet = () => {}
 
-describe('the embedded cluster while it sells', () => {
-  it('grows from one node to three and shrinks to one again, and loses nothing', {
+describe('the embedded cluster during sales', () => {
+  it('grows from one node to three and shrinks back to one without losing data', {
     timeout: 120_000,
   }, async () => {
     const { cluster, connection } = await start(1)
@@ -87,7 +87,7 @@ describe('the embedded cluster while it sells', () => {
     expect(steps).toEqual(['node-2 joining', 'node-2 catching-up', 'node-3 joining', 'node-3 catching-up'])
     expect((await voters(connection)).sort()).toEqual(['node-1', 'node-2', 'node-3'])
 
-    // The first one may go now: the others have everything.
+    // The first node can be stopped now, because the others have all the data.
     cluster.stopNode('node-1')
     await eventually(() => expect(connection.endpoints).toHaveLength(3))
     await eventually(() => connection.get('sale-0'))
@@ -107,7 +107,7 @@ describe('the embedded cluster while it sells', () => {
     expect((await again.connection.range('sale-', 'sale.', { countOnly: true })).count).toBe(count)
   })
 
-  it('keeps a voter whose address is given for a new member', async () => {
+  it('keeps an existing voter if a new member is added with its address', async () => {
     const { cluster, connection } = await start(3)
     const peerUrl = cluster.nodes[2]?.peerUrl ?? ''
     await expect(admitMember(connection.care, peerUrl, { start: quiet, withinMs: 1_000 })).rejects.toThrow(

@@ -7,12 +7,12 @@ export type MembershipStep = { is: 'joining' | 'catching-up' | 'leaving'; node: 
 
 type OnStep = (step: MembershipStep) => void
 
-/** How long a new node may take to catch up before it votes: enough for some gigabytes. */
+/** How long a new node may take to catch up before it becomes a voter. This is enough for several gigabytes. */
 const catchUpMs = 5 * 60_000
 
 /**
- * Resizes the running cluster to `size` nodes. Silent nodes are removed first, then the newest. It first clears the
- * leftovers of an interrupted change, so calling it again completes that change.
+ * Resizes the running cluster to `size` nodes. Unresponsive nodes are removed first, then the newest. It starts by
+ * cleaning up after any interrupted change, so calling it again completes that change.
  * @throws ClusterFailure, LocalClusterFailure
  */
 export async function resizeCluster(
@@ -33,9 +33,9 @@ export async function resizeCluster(
 }
 
 /**
- * Adds a node while the others serve.
- * @returns its name
- * @throws ClusterFailure, LocalClusterFailure; the cluster is then unchanged
+ * Adds a node while the others keep serving.
+ * @returns the node's name
+ * @throws ClusterFailure, LocalClusterFailure, leaving the cluster unchanged
  */
 export async function joinNode(local: LocalCluster, care: ClusterCare, onStep: OnStep): Promise<string> {
   await removeStrays(local, care)
@@ -56,8 +56,8 @@ export async function joinNode(local: LocalCluster, care: ClusterCare, onStep: O
 }
 
 /**
- * Takes a node away for good while the others serve.
- * @throws ClusterFailure when too few would be left, or too few answer
+ * Permanently removes a node while the others keep serving.
+ * @throws ClusterFailure if too few nodes would remain, or too few respond
  */
 export async function dismissNode(
   local: LocalCluster,
@@ -90,7 +90,7 @@ export async function replaceLeftOut(
   }
 }
 
-/** Whether a change was cut short and left something behind. @throws ClusterFailure */
+/** Whether an interrupted change left anything behind. @throws ClusterFailure */
 export async function hasStrays(local: LocalCluster, care: ClusterCare): Promise<boolean> {
   const members = await care.members({ agreed: true })
   return members.some(({ learner }) => learner) || uncounted(local, members).length > 0
@@ -108,6 +108,9 @@ export async function removeStrays(local: LocalCluster, care: ClusterCare): Prom
 const uncounted = (local: LocalCluster, members: readonly EtcdMember[]) =>
   local.nodes.filter(node => !memberOf(node, members))
 
-/** A member has no name before its first start, and a node has another address if somebody edits `cluster.json`. */
+/**
+ * Match on name or address: a member has no name before its first start, and editing `cluster.json` can change a node's
+ * address.
+ */
 const memberOf = (node: LocalNode, members: readonly EtcdMember[]) =>
   members.find(({ name, peerUrls }) => name === node.name || peerUrls.includes(node.peerUrl))

@@ -24,7 +24,7 @@ describe('the command line of a node', () => {
     for (const address of addresses ?? []) expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/)
   })
 
-  it('names its peers, the token, its snapshots, hourly compaction and the quota', () => {
+  it('sets the peers, token, snapshot count, hourly compaction and quota', () => {
     expect(flags('3.5.30', 'founder')).toEqual(
       expect.arrayContaining([
         '--name=node-2',
@@ -46,23 +46,23 @@ describe('the command line of a node', () => {
       ['--experimental-enable-lease-checkpoint=true', '--experimental-enable-lease-checkpoint-persist=true'],
     ],
     ['3.6.11', ['--feature-gates=LeaseCheckpoint=true,LeaseCheckpointPersist=true']],
-  ])('switches lease checkpoints on the way %s wants it', (version, expected) => {
+  ])('enables lease checkpoints with the flags that %s expects', (version, expected) => {
     expect(flags(version).filter(flag => /checkpoint/i.test(flag))).toEqual(expected)
   })
 
-  it('has the log rotated by every etcd that can', () => {
+  it('enables log rotation on every etcd that supports it', () => {
     const rotating = (version: string) => flags(version).includes('--enable-log-rotation=true')
     expect(['3.4.23', '3.5.30', '3.6.11'].map(rotating)).toEqual([false, true, true])
   })
 
-  it('lets only founders begin a cluster', () => {
+  it('lets only founders create a cluster', () => {
     const state = (as: StartsAs) => flags('3.5.30', as).find(flag => flag.includes('initial-cluster-state'))
     expect(state('founder')).toBe('--initial-cluster-state=new')
     expect(state('newcomer')).toBe('--initial-cluster-state=existing')
     expect(state('member')).toBe('--initial-cluster-state=existing')
   })
 
-  it('never switches off what keeps a sale on the disk', () => {
+  it('never disables the settings that make a sale durable', () => {
     expect(flags('3.5.30').join(' ')).not.toContain('fsync')
   })
 })

@@ -7,31 +7,31 @@ import { loopback } from './ports'
 import type { StartsAs } from './who-starts'
 
 /**
- * The election timeout is half of etcd's default, which is made for networks: here a message takes 0.1 ms, and a
- * stalled disk stalls all nodes alike. This about halves the time to start, and to replace a dead leader. Two
- * processors, overloaded fourfold and with 48 concurrent writers, saw no change of leader.
+ * The election timeout is half of etcd's default, which is designed for networks. Here a message takes 0.1 ms, and a
+ * stalled disk stalls all nodes equally. This roughly halves the time to start and to replace a dead leader. In a test
+ * with 48 concurrent writers on two processors overloaded fourfold, the leader never changed.
  */
 const heartbeatMs = 100
 const localElectionMs = 500
 
 /**
- * A node keeps the log since its last snapshot in memory, and reads it again at each start. etcd's default of 100,000
- * entries is a venue's sales of years. A snapshot is cheap, because it only marks how far the database is.
+ * A node keeps the log since its last snapshot in memory, and replays it at each start. etcd's default of 100,000 entries
+ * amounts to years of a venue's sales. A snapshot is cheap, because it only records the database's position in the log.
  */
 export const entriesPerSnapshot = 1_000
 
 export const clientUrl = (node: LocalNodeConfig): string => `http://${loopback}:${node.clientPort}`
 export const peerUrl = (node: LocalNodeConfig): string => `http://${loopback}:${node.peerPort}`
 
-/** Where a node keeps its data, in its own folder. */
+/** The data directory inside a node's folder. */
 export const nodeDataPath = (folder: string): string => resolve(folder, 'data')
 
 type Flag = [name: string, value: string]
 
 /**
- * The command line of one node.
- * @param options.unknown the settings and feature gates to leave out, because this etcd does not know them
- * @param options.leastQuotaBytes for a test that fills a node
+ * Builds a node's command line.
+ * @param options.unknown the settings and feature gates to omit, because this etcd does not support them
+ * @param options.leastQuotaBytes for tests that fill a node
  */
 export function nodeArguments(
   cluster: ClusterFile,
@@ -68,7 +68,7 @@ export function nodeArguments(
   ].map(([flag, value]) => `--${flag}=${value}`)
 }
 
-/** The flags without which a node still finds its data and its peers. */
+/** The optional flags, which a node does not need in order to find its data and its peers. */
 function settings(
   version: string,
   unknown: readonly string[],
@@ -85,7 +85,8 @@ function settings(
     ['enable-grpc-gateway', 'false'],
     ['host-whitelist', loopback],
     ['logger', 'zap'],
-    // etcd reads this as a list of URLs, so a path with a comma, `%` or `#` would break it. It runs in the node's folder.
+    // etcd parses this as a list of URLs, so a path containing a comma, `%` or `#` would break it. Use a bare file name,
+    // since etcd runs in the node's folder.
     ['log-outputs', nodeLogName],
     ...logRotation(version),
     ...leaseCheckpoints(version, unknown),
@@ -105,7 +106,7 @@ function logRotation(version: string): Flag[] {
   ]
 }
 
-/** Without lease checkpoints, every new leader resets every hold to its full time. */
+/** Without lease checkpoints, every leader change resets every hold to its full TTL. */
 function leaseCheckpoints(version: string, unknown: readonly string[]): Flag[] {
   if (isAtLeast(version, '3.6')) {
     const gates = ['LeaseCheckpoint', 'LeaseCheckpointPersist'].filter(gate => !unknown.includes(gate))

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { nodeDataPath } from './node-arguments'
 
 /**
- * The `data-dir` of each node, without those that were put aside.
- * @param folder where each node has a folder of its own
+ * The `data-dir` of each node, excluding those that were moved aside.
+ * @param folder the parent of the node folders
  */
 export async function dataPathsIn(folder: string): Promise<string[]> {
   const names = existsSync(folder) ? await readdir(folder) : []

@@ -11,7 +11,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-describe("a node's last complaint", () => {
+describe('a node’s last error', () => {
   it('is the last failure in its log, however much follows', async () => {
     const lines = [
       { level: 'error', msg: 'an earlier one' },
@@ -23,13 +23,13 @@ describe("a node's last complaint", () => {
     expect(await lastComplaint(folder)).toBe('discovery failed: cluster ID mismatch')
   })
 
-  it('is what it printed when it logged no failure', async () => {
+  it('is its printed output if it logged no failure', async () => {
     writeFileSync(nodeLogPath(folder), '{"level":"info","msg":"fine"}\n')
     writeFileSync(nodeStderrPath(folder), 'flag provided but not defined: -foo\nusage: …\n')
     expect(await lastComplaint(folder)).toBe('flag provided but not defined: -foo')
   })
 
-  it('is nothing when it said nothing', async () => {
+  it('is undefined if there was no output', async () => {
     expect(await lastComplaint(folder)).toBeUndefined()
   })
 })
@@ -38,7 +38,7 @@ describe('a log that etcd does not rotate', () => {
   it.each([
     [-1, false],
     [1, true],
-  ])('of its limit and %d byte is put aside: %s', async (bytes, aside) => {
+  ])('at its size limit plus %d byte is rotated: %s', async (bytes, aside) => {
     writeFileSync(nodeLogPath(folder), Buffer.alloc(logLimits.megabytes * 1024 * 1024 + bytes))
     await putAsideFullLog(folder)
     expect(existsSync(nodeLogPath(folder))).toBe(!aside)

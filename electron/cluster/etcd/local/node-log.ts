@@ -12,7 +12,7 @@ export const nodeLogPath = (folder: string): string => join(folder, nodeLogName)
 /** Receives output outside etcd's log, such as a panic. Truncated at every start. */
 export const nodeStderrPath = (folder: string): string => join(folder, 'stderr.log')
 
-/** For an etcd that does not rotate its log itself: begins a new one once the old is full, keeping that one. */
+/** For an etcd that does not rotate its own log: starts a new log when the current one is full, and keeps the old one. */
 export async function putAsideFullLog(folder: string): Promise<void> {
   const path = nodeLogPath(folder)
   const log = await stat(path).catch(() => undefined)
@@ -29,7 +29,7 @@ export async function lastComplaint(folder: string): Promise<string | undefined>
   return logged ?? (said.split('\n')[0] || undefined)
 }
 
-/** @returns the message of a line of etcd's log, if the line reports a failure. */
+/** @returns the message in an etcd log line, if the line reports a failure. */
 function readLine(text: string): string | undefined {
   try {
     const line: { level?: string; msg?: string; error?: string } = JSON.parse(text)

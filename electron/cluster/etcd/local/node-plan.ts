@@ -9,10 +9,10 @@ import type { NodePlan } from './supervisor-protocol'
 import type { StartsAs } from './who-starts'
 
 /**
- * Makes a node's folder ready, and says how the node is started.
- * @param options.folder where each node has a folder of its own
- * @param options.unknown the settings that this etcd does not know
- * @param options.isAwaited the next node asks this one who belongs to the cluster
+ * Prepares a node's folder and returns the plan for starting the node.
+ * @param options.folder the parent of the node folders
+ * @param options.unknown the settings that this etcd does not support
+ * @param options.isAwaited whether the next node fetches the member list from this one
  * @throws LocalClusterFailure `data-folder`
  */
 export async function planNode(
@@ -53,8 +53,8 @@ export async function planNode(
     }),
     dataPath: nodeDataPath(home),
     ...(as === 'member' && { note: { memberId: node.memberId, reached: node.reached } }),
-    // A node without data asks its peers, and waits one second for each that listens but does not answer yet. Starting
-    // the nodes one by one takes a fraction of that.
+    // A node without data queries its peers, and waits one second for each peer that is listening but not yet responding.
+    // Starting the nodes one by one is much faster.
     ...(isAwaited && { answersAt: `${peerUrl(node)}/version` }),
     folder: home,
   }

@@ -7,7 +7,7 @@ import { compareLogs, readLogEnd } from './log-end'
 import { nodeDataPath } from './node-arguments'
 import type { NodeNote } from './who-starts'
 
-/** After a kill, the noted log positions are at most this old. They reveal an older copy of a node's data. */
+/** After a kill, the recorded log positions are at most this old. They are used to detect an older copy of a node's data. */
 const noteEveryMs = 60_000
 
 /** The members of a running cluster and their log positions. Each change is on disk before it takes effect. */
@@ -16,11 +16,11 @@ export interface NotedCluster {
   /** @throws LocalClusterFailure `data-folder` */
   change(edit: (cluster: ClusterFile) => ClusterFile | Promise<ClusterFile>): Promise<void>
   /**
-   * Records that the node votes, so the others rely on the entries it confirms.
+   * Records that the node is a voter, so the others rely on the entries that it acknowledges.
    * @throws LocalClusterFailure `data-folder`
    */
   counts(name: string): Promise<void>
-  /** Notes the end of each log for the last time. */
+  /** Records the end of each log one last time. */
   close(): Promise<void>
 }
 

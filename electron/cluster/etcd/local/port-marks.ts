@@ -4,14 +4,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { mkdir, rm } from '../../../platform/os/file-system'
 
-/** A mark holds in the period in which it was made, and in the next. */
+/** A mark is valid for the period in which it was made and for the next one. */
 const periodMs = 5 * 60_000
 const prefix = `ticketcd-ports-${process.getuid?.() ?? 'own'}-`
 
 /**
- * Marks a port as drawn, for all processes of this user. Nobody listens on a port between its drawing and its node's
- * start, or while the node restarts; without the mark, a second cluster could draw it then.
- * @returns false if it was drawn in the last five to ten minutes; true also where no mark can be written
+ * Marks a port as allocated, for all of this user's processes. A port is unbound between its allocation and its node's
+ * start, and while the node restarts. Without the mark, a second cluster could pick it during that time.
+ * @returns false if the port was allocated in the last five to ten minutes; otherwise true, even if the mark cannot be
+ * written
  */
 export async function markPort(port: number, now = Date.now()): Promise<boolean> {
   const period = Math.floor(now / periodMs)

@@ -20,18 +20,18 @@ afterEach(() => {
 
 const minutes = 60_000
 
-it('draws no port that was drawn lately, though nobody listens on it', { timeout: 2 * minutes }, async () => {
-  // By chance alone, two such draws would have twelve ports in common.
+it('never picks a recently allocated port, even if nothing is listening on it', { timeout: 2 * minutes }, async () => {
+  // By chance alone, two such allocations would have twelve ports in common.
   const ports = [...(await drawPorts(400)), ...(await drawPorts(400))]
   expect(new Set(ports).size).toBe(800)
 })
 
-it('draws no port of the cluster’s own nodes', async () => {
+it('never picks a port of the cluster’s own nodes', async () => {
   const lower = Array.from({ length: 6_000 }, (_, n) => 20_000 + n)
   expect(Math.min(...(await drawPorts(40, lower)))).toBeGreaterThanOrEqual(26_000)
 })
 
-it('keeps a port for five minutes at least and ten at most, and removes old marks', async () => {
+it('reserves a port for between five and ten minutes, and removes old marks', async () => {
   expect(await markPort(21_000, 4 * minutes)).toBe(true)
   expect(await markPort(21_000, 4 * minutes)).toBe(false)
   expect(await markPort(21_000, 9 * minutes)).toBe(false)
@@ -39,7 +39,7 @@ it('keeps a port for five minutes at least and ten at most, and removes old mark
   expect(readdirSync(folder)).toHaveLength(1)
 })
 
-it('draws ports where no mark can be written', async () => {
+it('allocates ports even if no mark can be written', async () => {
   writeFileSync(join(folder, 'file'), '')
   useAsTemporary(join(folder, 'file'))
   expect(await drawPorts(2)).toHaveLength(2)

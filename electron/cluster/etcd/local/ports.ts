@@ -14,8 +14,8 @@ const portsFrom = 20_000
 const portsTo = 32_767
 
 /**
- * @param own ports that must not be drawn, though nobody may listen on them now
- * @returns ports that were free a moment ago and that nobody has drawn lately, all different
+ * @param own ports to exclude, even if nothing is currently listening on them
+ * @returns distinct ports that were free a moment ago and have not been allocated recently
  */
 export async function drawPorts(count: number, ownPorts: readonly number[] = []): Promise<number[]> {
   const held = new Map<number, Server>()
@@ -29,7 +29,7 @@ export async function drawPorts(count: number, ownPorts: readonly number[] = [])
   return [...held.keys()]
 }
 
-/** The kernel may need a moment to take back the ports of a node that was just killed; nobody holds them then. */
+/** The kernel may need a moment to release the ports of a node that was just killed, although no process holds them. */
 const portsFreeWithinMs = 3_000
 
 /** @throws LocalClusterFailure `port-taken`, naming the process that holds a port */
@@ -53,7 +53,7 @@ export async function refuseTakenPorts(ports: readonly number[]): Promise<void> 
 const nameOf = ({ pid, name }: { pid: number; name?: string | undefined }) =>
   name ? `${name} (process ${pid})` : `process ${pid}`
 
-/** @returns the first of these ports that somebody holds, or undefined when all are free. */
+/** @returns the first of these ports that is in use, or undefined if all are free. */
 async function findTakenPort(ports: readonly number[]): Promise<number | undefined> {
   const servers = await Promise.all(ports.map(holdPort))
   await Promise.all(servers.map(server => server && release(server)))

@@ -1,9 +1,9 @@
 import { get } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 
-/** A node that is not listening yet refuses at once; this is how soon it is asked again. */
+/** The retry interval for a node that is not listening yet, and so refuses the connection immediately. */
 const askAgainMs = 20
-/** A node that listens answers when it is ready; one that died meanwhile may leave us waiting. */
+/** A listening node responds once it is ready, but a node that dies in the meantime may leave the request hanging. */
 const answerMs = 2_000
 
 /**
@@ -21,8 +21,8 @@ async function waitUntilHealthy(endpoint: string, signal: AbortSignal): Promise<
 }
 
 /**
- * etcd's /health makes a linearizable read, so that "true" means: there is a leader, and a quorum follows it. A cluster
- * that is full or has damaged data also has to start: only then it can be mended.
+ * etcd's /health does a linearizable read, so "true" means that there is a leader with a quorum. A full or corrupt
+ * cluster must also be able to start, because it can only be repaired while running.
  */
 function isHealthy(endpoint: string, signal: AbortSignal): Promise<boolean> {
   return new Promise(resolve => {

@@ -18,8 +18,8 @@ const clientText = /"name":"([\w-]+)","clientURLs":\["http:\/\/127\.0\.0\.1:(\d+
 /**
  * Rebuilds a lost `cluster.json` from the nodes' data, because the nodes would not find each other at new addresses. A
  * node without data is found in the data of the others.
- * @param folder where each node has a folder of its own
- * @returns undefined where no node has data
+ * @param folder the parent of the node folders
+ * @returns undefined if no node has data
  */
 export async function recallCluster(folder: string): Promise<ClusterFile | undefined> {
   const paths = await dataPathsIn(folder)
@@ -50,7 +50,7 @@ export async function recallCluster(folder: string): Promise<ClusterFile | undef
   }
 }
 
-/** The database first: what the log says is newer. */
+/** Read the database first, because the log's entries are newer. */
 async function textsOf(dataPath: string): Promise<string[]> {
   const log = logFolder(dataPath)
   const segments = existsSync(log) ? (await readdir(log)).sort().map(name => join(log, name)) : []

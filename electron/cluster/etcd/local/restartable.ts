@@ -2,7 +2,7 @@ import type { LocalCluster } from './start-cluster'
 
 /** A cluster that can be restarted while callers keep the same object. */
 export interface RestartableCluster extends LocalCluster {
-  /** Also after a start that failed. @throws LocalClusterFailure */
+  /** Works even after a failed start. @throws LocalClusterFailure */
   restart(): Promise<void>
 }
 

@@ -61,7 +61,7 @@ async function holdPort(port: number): Promise<Server> {
 }
 
 describe('the embedded cluster', () => {
-  it('answers on loopback with the nodes it was asked for, and ends them all', async () => {
+  it('serves on loopback with the requested number of nodes, and stops them all', async () => {
     const cluster = await start()
     const pids = cluster.nodes.map(node => Number(node.pid))
     expect(cluster.endpoints).toHaveLength(3)
@@ -74,7 +74,7 @@ describe('the embedded cluster', () => {
     for (const pid of pids) expect(await identify(pid)).toBeUndefined()
   })
 
-  it('keeps its data, ports and token over a restart, and its size whatever is asked', async () => {
+  it('keeps its data, ports, token and size across a restart, even if another size is requested', async () => {
     const first = await start()
     const drawn = withoutNotes(clusterFile())
     await write(first, 'seat', 'sold')
@@ -86,7 +86,7 @@ describe('the embedded cluster', () => {
     expect(await read(second, 'seat')).toBe('sold')
   })
 
-  it('starts again when it is full or has damaged data, so that it can be mended', async () => {
+  it('restarts when it is full or corrupt, so that it can be repaired', async () => {
     const first = await start({ nodes: 1 })
     await write(first, 'seat', 'sold')
     const client = new Etcd3({ hosts: first.endpoints })
@@ -119,14 +119,14 @@ describe('the embedded cluster', () => {
     }
   })
 
-  it('does not listen to what web pages can send', async () => {
+  it('rejects the kinds of request that a web page can send', async () => {
     const cluster = await start({ nodes: 1 })
     const body = JSON.stringify({ key: 'c2VhdA==', value: 'c29sZA==' })
     const answer = await fetch(`${cluster.endpoints[0]}/v3/kv/put`, { method: 'POST', body })
     expect(answer.status).toBe(404)
   })
 
-  it('starts a killed node again, later each time, and serves meanwhile', async () => {
+  it('restarts a killed node with increasing backoff, and keeps serving', async () => {
     const waits: number[] = []
     const cluster = await start({
       onNode: event => {
@@ -138,7 +138,7 @@ describe('the embedded cluster', () => {
       const killed = node?.pid
       node?.signal('SIGKILL')
       await eventually(() => expect(node?.pid).not.toBe(killed))
-      // If it led the others, they elect another leader first.
+      // If it was the leader, the others have to elect a new one first.
       await eventually(() => write(cluster, 'seat', `sold in the ${round} round`))
       await eventually(() => expect(node?.pid).toBeDefined())
     }
@@ -146,7 +146,7 @@ describe('the embedded cluster', () => {
     expect(await read(cluster, 'seat')).toBe('sold in the second round')
   })
 
-  it('ends nodes that are frozen', async () => {
+  it('stops frozen nodes', async () => {
     const cluster = await start()
     const pids = cluster.nodes.map(node => Number(node.pid))
     for (const node of cluster.nodes) node.signal('SIGSTOP')
@@ -177,7 +177,7 @@ describe('the embedded cluster', () => {
 })
 
 describe('a cluster that cannot start', () => {
-  it('names the port that is taken, and who has it', async () => {
+  it('names the port in use and the process that holds it', async () => {
     const cluster = await start({ nodes: 1 })
     await cluster.stop()
     const [{ peerPort }] = clusterFile().nodes
@@ -191,7 +191,7 @@ describe('a cluster that cannot start', () => {
     await start()
   })
 
-  it('says what the nodes complained of when they keep dying', async () => {
+  it('reports the nodes’ errors when they keep crashing', async () => {
     const broken = writeScript(join(dataDir, 'broken-etcd'), 'echo "the disk is on fire" >&2', 'exit 3')
     await expect(start({ binary: { ...binary, path: broken } })).rejects.toMatchObject({
       reason: 'not-started',
@@ -199,7 +199,7 @@ describe('a cluster that cannot start', () => {
     })
   })
 
-  it('says what etcd logged when its data is damaged', async () => {
+  it('reports etcd’s log message when its data is corrupt', async () => {
     const cluster = await start({ nodes: 1 })
     await cluster.stop()
     writeFileSync(join(dataDir, 'etcd', 'node-1', 'data', 'member', 'snap', 'db'), 'not a database')
@@ -211,7 +211,7 @@ describe('a cluster that cannot start', () => {
     })
   })
 
-  it('says that the program is missing', async () => {
+  it('reports a missing binary', async () => {
     await expect(start({ binary: { ...binary, path: join(dataDir, 'no-etcd') } })).rejects.toMatchObject({
       reason: 'not-started',
       message: expect.stringContaining('ENOENT'),
@@ -219,7 +219,7 @@ describe('a cluster that cannot start', () => {
   })
 
   it.each(['not json', '{"v":1,"token":"t","nodes":[]}', '{"v":2}'])(
-    'refuses a cluster.json that says %s',
+    'rejects a cluster.json that contains %s',
     async text => {
       writeFileSync(join(dataDir, 'cluster.json'), text)
       await expect(start()).rejects.toMatchObject({ reason: 'data-folder' })
@@ -227,7 +227,7 @@ describe('a cluster that cannot start', () => {
     },
   )
 
-  it('refuses a data folder that is a file', async () => {
+  it('rejects a data folder that is a file', async () => {
     const file = join(dataDir, 'file')
     writeFileSync(file, '')
     await expect(start({ dataDir: file })).rejects.toMatchObject({ reason: 'data-folder' })

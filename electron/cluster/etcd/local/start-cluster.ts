@@ -28,17 +28,17 @@ const tillLoadsMs = 3_000
 
 export interface LocalClusterOptions {
   dataDir: string
-  /** For a new cluster; one that exists keeps its size. */
+  /** Applies to a new cluster only. An existing cluster keeps its size. */
   nodes: 1 | 3 | 5
   binary: EtcdBinary
-  /** Finds another etcd where the data is newer than `binary`, as it can be after a restore. */
+  /** Finds another etcd if the data is newer than `binary`, which can happen after a restore. */
   findNewer?(): Promise<EtcdBinary>
   log: Log
-  /** This data folder has had a venue, so a node without data has lost its data. */
+  /** Whether this data folder has held a venue before. If so, a node without data has lost it. */
   usedBefore?: boolean
   /** For a test that fills the cluster. */
   leastQuotaBytes?: number | undefined
-  /** Called whenever a node starts or ends. */
+  /** Called whenever a node starts or exits. */
   onNode?(event: NodeEvent): void
 }
 
@@ -55,12 +55,12 @@ export interface LocalNode {
 
 /** The embedded cluster: real etcd processes on this computer's loopback, as children of a supervisor. */
 export interface LocalCluster {
-  /** Why a planned restore was undone, if it was. The previous cluster is running then. */
+  /** Why a planned restore was rolled back, if it was. In that case the previous cluster is running. */
   readonly undone?: Message | undefined
   /** The endpoints of the current nodes. */
   readonly endpoints: string[]
   readonly nodes: LocalNode[]
-  /** Nodes that do not run because they lost some or all of their data. They must be replaced. */
+  /** Nodes that are not running because they lost some or all of their data. They must be replaced. */
   readonly leftOut: readonly string[]
   /** Kills a node and leaves it down, until `startNode` or the cluster's next start. */
   stopNode(name: string): void
@@ -71,10 +71,10 @@ export interface LocalCluster {
    * @throws LocalClusterFailure `data-folder`
    */
   addNode(): Promise<LocalNode>
-  /** The cluster counts on the node's vote from now on. @throws LocalClusterFailure `data-folder` */
+  /** Records that the node is now a voter. @throws LocalClusterFailure `data-folder` */
   counts(name: string): Promise<void>
   /**
-   * Removes a local node that is no longer a member. Its data is deleted, or put aside if the node was left out.
+   * Removes a local node that is no longer a member. Its data is deleted, or moved aside if the node is in `leftOut`.
    * @throws LocalClusterFailure `data-folder`
    */
   dropNode(name: string): Promise<void>
@@ -82,8 +82,8 @@ export interface LocalCluster {
 }
 
 /**
- * Starts the cluster of a data folder and resolves as soon as a quorum of it answers. Its ports, token and data stay
- * the folder's; it ends with this process, however that ends.
+ * Starts a data folder's cluster and resolves as soon as it has a quorum. The ports, token and data persist in the
+ * folder. The cluster stops when this process exits, for any reason.
  *
  * @throws LocalClusterFailure `data-folder`, `etcd-unfit`, `in-use`, `port-taken`, `data-lost`, `not-started`
  */
@@ -140,7 +140,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
       startSpare,
       slowerMs,
     )
-    // A node that indexes years of sales takes the processor from the till, which has yet to load.
+    // A node that is indexing years of sales would compete for the CPU with the till, which is still loading.
     const later = slowerMs > 4 * tillLoadsMs ? setTimeout(startSpare, tillLoadsMs) : void startSpare()
     log.info(
       { 'event.action': 'cluster-started', 'event.duration_ms': Math.round(performance.now() - begun) },
@@ -169,7 +169,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
         const node = nodeNamed(name)
         const isNew = node.memberId === undefined && !readLogEnd(nodeDataPath(join(folder, name)))
         const as = isNew ? 'newcomer' : 'member'
-        // A package manager may have replaced the program since the other nodes started.
+        // A package manager may have replaced the binary since the other nodes started.
         const now = await inspectEtcd(binary.path).catch(() => binary)
         await refuseOlderEtcd(now, dataDir)
         const unknown = await unknownSettings(now, cluster.now, log)
@@ -211,7 +211,7 @@ function etcdFor({ binary, dataDir, findNewer }: LocalClusterOptions): Promise<E
 }
 
 /**
- * Runs before the first node starts: ends the nodes of an earlier run, and checks that the ports are free.
+ * Runs before the first node starts. Stops any nodes left from an earlier run, and checks that the ports are free.
  * @returns the nodes to start
  */
 async function prepare(
@@ -225,7 +225,7 @@ async function prepare(
   return whoStarts(findNodes(cluster, folder), usedBefore)
 }
 
-/** Keeps a node's folder for inspection, until another folder of that name is put aside. */
+/** Moves a node's folder aside for inspection, replacing any earlier folder of the same name. */
 async function putAside(home: string): Promise<void> {
   const aside = `${home}.aside`
   await removeFolder(aside)

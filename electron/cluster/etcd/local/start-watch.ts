@@ -7,25 +7,28 @@ import { waitForQuorum } from './quorum'
 import type { NodeEvent } from './supervisor-protocol'
 
 const patienceMs = 60_000
-/** How long the most advanced nodes get to elect a leader before the others start. */
+/** How long the most up-to-date nodes get to elect a leader before the others start. */
 const aloneMs = 10_000
-/** One death may be chance; a node that dies three times in a row has a real problem. */
+/** One crash may be a fluke, but a node that crashes three times in a row has a real problem. */
 const deathsTooMany = 3
-/** What etcd says if it finds a newer version in its log, which a kill kept from reaching its database. */
+/** The error that etcd prints if its log contains a newer version that had not reached its database when it was killed. */
 const olderThanData = /invalid downgrade/
 
-/** Watches a start: it succeeds with a quorum, and fails when so many nodes keep dying that there will be none. */
+/**
+ * Monitors a cluster's startup, which succeeds when there is a quorum, and fails when too many nodes keep crashing to
+ * form one.
+ */
 export interface StartWatch {
   observe(event: NodeEvent): void
   /**
-   * @param onDelay called when the nodes that were started do not agree on a leader soon
-   * @param indexingMs how much longer than empty ones the nodes may take
-   * @throws LocalClusterFailure `not-started` or `etcd-unfit`, with what the nodes said.
+   * @param onDelay called if the started nodes are slow to elect a leader
+   * @param indexingMs the extra time allowed for the nodes to index their data
+   * @throws LocalClusterFailure `not-started` or `etcd-unfit`, with the nodes' error messages.
    */
   untilQuorum(endpoints: readonly string[], onDelay: () => void, indexingMs: number): Promise<void>
 }
 
-/** @param folder where each node has its own folder. */
+/** @param folder the parent of the node folders. */
 export function startWatch(folder: string): StartWatch {
   const deaths = new Map<string, number>()
   const hopeless = new AbortController()
@@ -47,7 +50,7 @@ export function startWatch(folder: string): StartWatch {
       lastDeath = event
       deaths.set(event.name, (deaths.get(event.name) ?? 0) + 1)
       const dying = [...deaths.values()].filter(count => count >= deathsTooMany).length
-      // Tolerate half of the nodes dying: one may be a non-member left by an interrupted change.
+      // Tolerate up to half of the nodes crashing, because one may be a non-member left by an interrupted change.
       if (dying > size / 2) hopeless.abort()
       else if (dying > 0) delayed()
     },

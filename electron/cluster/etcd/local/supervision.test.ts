@@ -9,7 +9,7 @@ import { eventually } from '../../../tools/testing/patience'
 import { supervise } from './supervision'
 import type { NodePlan } from './supervisor-protocol'
 
-it('starts a node with its new command line, although the old process has not ended yet', async () => {
+it('starts a node with its new command line even if the old process has not exited yet', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'supervision-'))
   const supervision = supervise(quietLog, () => undefined)
   onTestFinished(async () => {

@@ -15,15 +15,15 @@ export interface NodeSupervision {
   start(node: NodePlan): void
   /** Records a node's log position. The node is never restarted with less data. */
   note(name: string, note: NodeNote): void
-  /** Kills a node and leaves it down until it is started, or the cluster is. */
+  /** Kills a node and leaves it down until `start` is called or the cluster restarts. */
   stop(name: string): void
-  /** Ends the nodes and their supervisor for good. */
+  /** Permanently stops the nodes and their supervisor. */
   end(): Promise<void>
 }
 
 /**
- * Starts a supervisor at once, so that it comes up while its plan is being made.
- * @param onEvent called whenever a node starts or ends, including nodes that lost their supervisor.
+ * Starts a supervisor immediately, so that it boots while its plan is being prepared.
+ * @param onEvent called whenever a node starts or exits, including nodes that lost their supervisor.
  */
 export function supervise(log: Log, onEvent: (event: NodeEvent) => void): NodeSupervision {
   const running = new Set<string>()

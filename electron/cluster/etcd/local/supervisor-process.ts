@@ -7,11 +7,11 @@ import type { NodeEvent, SupervisorOrder } from './supervisor-protocol'
 
 /** The application's handle on the supervisor process. */
 export interface Supervisor {
-  /** The supervisor sends events from the first order on. */
+  /** The supervisor starts sending events after the first order. */
   order(order: SupervisorOrder): void
-  /** Ends the nodes and then the supervisor. */
+  /** Stops the nodes and then the supervisor. */
   end(): Promise<void>
-  /** Resolves when the process is gone, for whatever reason. */
+  /** Resolves when the process exits, for any reason. */
   readonly gone: Promise<void>
 }
 
@@ -20,7 +20,7 @@ export function spawnSupervisor(log: Log, onEvent: (event: NodeEvent) => void): 
   const child = spawn(process.execPath, childCommand('supervisor', import.meta.dirname), {
     stdio: ['pipe', 'pipe', 'pipe'],
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-    // Ctrl+C in a console must not end the nodes before the application has closed.
+    // Ctrl+C in a console must not stop the nodes before the application has closed.
     detached: platform.processes.detachesFromConsole,
     windowsHide: true,
   })

@@ -2,13 +2,13 @@ import type { ProcessIdentity } from '../../../platform/os/processes'
 import type { NodeNote } from './who-starts'
 
 /**
- * The messages between the application and its supervisor, one JSON value per line. The application writes orders to
- * the supervisor's stdin, the plan first. When stdin closes, the supervisor ends everything, whether the application
+ * The messages between the application and its supervisor, one JSON value per line. The application writes orders to the
+ * supervisor's stdin, starting with the plan. When stdin closes, the supervisor stops everything, whether the application
  * closed it or was killed.
  */
 export type SupervisorOrder =
   | { order: 'begin'; plan: SupervisorPlan }
-  /** Starts a node, and again whenever it dies. */
+  /** Starts a node, and restarts it whenever it dies. */
   | { order: 'start'; node: NodePlan }
   /** Records a node's log position. The node is never restarted with less data. */
   | { order: 'note'; name: string; note: NodeNote }
@@ -27,15 +27,15 @@ export interface NodePlan {
   command: string
   arguments: string[]
   dataPath: string
-  /** The least that the node's data must contain; absent while it may start without data. */
+  /** The minimum that the node's data must contain. Absent while the node may start without data. */
   note?: NodeNote
-  /** Where the node must answer over HTTP before the next one is started; without it they start side by side. */
+  /** A URL that must respond before the next node is started. If absent, the nodes start concurrently. */
   answersAt?: string
   /** The node's working directory, where it writes its logs. */
   folder: string
 }
 
-/** What happened to a node, as the supervisor saw it. */
+/** A node event, as observed by the supervisor. */
 export type NodeEvent =
   | { type: 'started'; name: string; pid: number }
   /** The node was not started because it lost some or all of its data. */
@@ -45,15 +45,15 @@ export type NodeEvent =
       name: string
       exitCode: number | null
       signal: string | null
-      /** Why the process could not be spawned, if it could not. */
+      /** The error, if the process could not be spawned. */
       problem?: string
-      /** Absent: it was told to stop, and stays down. */
+      /** Absent if the node was stopped on purpose and will stay down. */
       restartInMs?: number
     }
 
-/** Which processes to end when a data folder is taken over from a supervisor that was itself killed. */
+/** The processes to stop when taking over a data folder from a supervisor that was killed. */
 export interface ProcessRecord {
-  /** The application, which must be gone before anyone may touch the others. */
+  /** The application. The other processes must not be touched while it is still running. */
   owner: ProcessIdentity
   supervisor: ProcessIdentity
   nodes: ProcessIdentity[]

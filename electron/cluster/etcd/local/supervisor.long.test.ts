@@ -57,7 +57,7 @@ function record(): ProcessRecord | undefined {
   }
 }
 
-/** The supervisor notes the nodes as they start; this waits until all of them are noted. */
+/** Waits until the supervisor has recorded all the nodes, which it does as they start. */
 const wholeRecord = (pids: readonly number[]): Promise<ProcessRecord> =>
   eventually(() => {
     const known = record()
@@ -91,7 +91,7 @@ const seat = (endpoints: string[]) =>
   withConnection(endpoints, async connection => (await connection.get('seat'))?.value)
 
 describe('the supervisor', () => {
-  it('ends every node when the application is killed, and the next start nobody who only has the pid of one', async () => {
+  it('stops every node when the application is killed, and the next start spares a process that reuses a node’s pid', async () => {
     const application = await startApplication()
     const known = await wholeRecord(application.pids)
     application.process.kill('SIGKILL')
@@ -109,11 +109,11 @@ describe('the supervisor', () => {
     expect(await identify(pid)).toBeDefined()
   })
 
-  it('leaves nodes behind only when it is killed too, and the next start ends those and keeps the data', async () => {
+  it('leaves nodes running only if it is killed too, and the next start stops them and keeps the data', async () => {
     const application = await startApplication()
     const { supervisor } = await wholeRecord(application.pids)
     await sell(application.endpoints)
-    // Frozen, so that it does not replace the supervisor before it is killed as well.
+    // Freeze the application, so that it does not replace the supervisor before it is killed as well.
     application.process.kill('SIGSTOP')
     for (const pid of [supervisor.pid, Number(application.process.pid)]) {
       process.kill(pid, 'SIGKILL')
@@ -131,7 +131,7 @@ describe('the supervisor', () => {
     }
   })
 
-  it('lets the data survive when everything is killed at once', async () => {
+  it('keeps the data when everything is killed at the same time', async () => {
     const application = await startApplication()
     const { supervisor } = await wholeRecord(application.pids)
     await sell(application.endpoints)
@@ -148,7 +148,7 @@ describe('the supervisor', () => {
     }
   })
 
-  it('is replaced when it dies under a running application', async () => {
+  it('is replaced if it dies while the application is running', async () => {
     const cluster = await start()
     try {
       await sell(cluster.endpoints)

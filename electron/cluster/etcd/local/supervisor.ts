@@ -1,7 +1,7 @@
 /**
- * The process between the application and its etcd nodes. It starts them, starts them again when they die, and ends
- * them when its stdin closes, which the operating system does for it however the application ends. It imports very
- * little, so that it is up in some tens of milliseconds.
+ * The process between the application and its etcd nodes. It starts them, restarts them when they die, and stops them
+ * when its stdin closes. The operating system closes stdin however the application exits. This module imports very
+ * little, so that it starts in a few tens of milliseconds.
  */
 import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
@@ -25,15 +25,15 @@ import { dataOf, type NodeNote } from './who-starts'
 
 const firstBackoffMs = 250
 const lastBackoffMs = 15_000
-/** A node that ran this long was healthy, so its backoff is reset. */
+/** A node that ran for this long is considered healthy, and its backoff is reset. */
 const healthyAfterMs = 30_000
 /**
  * How long nodes get to exit before they are killed. etcd is safe to kill at any moment, and closes its files within
- * milliseconds of being asked to end. It would then waste seconds waiting for peers that are ending too.
+ * milliseconds of being asked to stop. It would then waste seconds waiting for peers that are also shutting down.
  */
 const politeMs = 500
 
-/** How long the next node waits for one that does not answer. */
+/** How long to wait for a node to respond before starting the next one. */
 const answerMs = 1_000
 const askAgainMs = 5
 
@@ -44,13 +44,13 @@ interface RunningNode {
 
 let ending = false
 const running = new Map<string, RunningNode>()
-/** By node: the newest plan. An order may bring one while the node is still ending, or waits for its restart. */
+/** The latest plan for each node. A new plan may arrive while the node is still exiting or waiting to restart. */
 const plans = new Map<string, NodePlan>()
 /** The restart timer of each dead node. */
 const restarts = new Map<string, NodeJS.Timeout>()
-/** Those that were told to stop. */
+/** The nodes that were stopped on purpose. */
 const stopped = new Set<string>()
-/** By node: what its data must hold. */
+/** The minimum that each node's data must contain. */
 const notes = new Map<string, NodeNote>()
 let recorded = Promise.resolve()
 
@@ -66,7 +66,7 @@ async function startAll(plan: SupervisorPlan): Promise<void> {
   }
 }
 
-/** Resolves when the URL answers, or after a timeout: the next node then starts anyway. */
+/** Resolves when the URL responds, or after a timeout so that the next node starts anyway. */
 async function untilAnswers(url: string): Promise<void> {
   const deadline = performance.now() + answerMs
   while (!ending && performance.now() < deadline && !(await answers(url))) await delay(askAgainMs)
@@ -85,7 +85,7 @@ function answers(url: string): Promise<boolean> {
 
 /**
  * Starts a node, and restarts it `backoffMs` after it dies, doubling the wait each time. A node that lost data stays
- * down: it would vote although it has forgotten entries that it confirmed.
+ * down, because it would vote despite having lost entries that it acknowledged.
  */
 function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
   const startedAt = performance.now()
@@ -117,7 +117,7 @@ function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
     child.once('exit', (code, signal) => ended(code, signal))
     if (child.pid !== undefined) note(plan, node.name, child, child.pid)
   } catch (error) {
-    // Such as a disk that is full, or a data folder that was removed.
+    // For example, the disk is full or the data folder was removed.
     ended(null, null, String(error))
   }
 }
@@ -130,7 +130,7 @@ function startAgain(plan: SupervisorPlan, node: NodePlan): void {
   if (!running.has(node.name) && !restarts.has(node.name)) start(plan, node, firstBackoffMs)
 }
 
-/** Kills the node at once. A graceful stop would hand over leadership first, and so not show a real failure. */
+/** Kills the node immediately. A graceful stop would transfer leadership first, and so would not simulate a real failure. */
 function stop(name: string): void {
   stopped.add(name)
   clearTimeout(restarts.get(name))
@@ -167,7 +167,7 @@ function note(plan: SupervisorPlan, name: string, child: ChildProcess, pid: numb
     })
 }
 
-/** etcd takes ETCD_… variables for flags, and refuses to start when one says something else than its command line. */
+/** etcd treats ETCD_… variables as flags, and refuses to start if one conflicts with its command line. */
 function environment(): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(ETCD_|ELECTRON_RUN_AS_NODE$)/.test(name)),
@@ -205,7 +205,7 @@ async function main(): Promise<void> {
   process.stdout.on('error', () => undefined)
   const orders = createInterface({ input: process.stdin })
   for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, () => orders.close())
-  // Ctrl-C in a terminal reaches every process at once; only the application decides what it means.
+  // Ctrl-C in a terminal signals every process. Leave it to the application to decide what to do.
   process.on('SIGINT', () => undefined)
 
   let plan: SupervisorPlan | undefined

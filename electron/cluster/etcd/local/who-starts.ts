@@ -14,11 +14,11 @@ export interface FoundNode {
 }
 
 /**
- * How the data of a node is:
- * - `whole`: it has everything that it ever confirmed;
- * - `none`: there is none, as after its disk was replaced;
- * - `older`: an earlier copy of it, as after its folder was brought back from a backup;
- * - `another`: the data of some other node.
+ * The state of a node's data:
+ * - `whole`: intact, with every entry that the node ever acknowledged;
+ * - `none`: missing, for example after a disk replacement;
+ * - `older`: an earlier copy, for example after its folder was restored from a backup;
+ * - `another`: the data of a different node.
  */
 export type NodeData = 'whole' | 'none' | 'older' | 'another'
 
@@ -28,7 +28,7 @@ export function dataOf(end: LogEnd | undefined, note: NodeNote): NodeData {
   return note.reached && compareLogs(end.last, note.reached) < 0 ? 'older' : 'whole'
 }
 
-/** Sorts nodes by log position, the most advanced first. */
+/** Sorts nodes by log position, the most up-to-date first. */
 export const furthestFirst = (
   { end }: { end: LogEnd | undefined },
   { end: other }: { end: LogEnd | undefined },
@@ -38,30 +38,30 @@ export const furthestFirst = (
 /**
  * How a node starts:
  * - `member`: with its own data;
- * - `founder`: without any, beginning the cluster together with the others;
- * - `newcomer`: without any, copying what the others have.
+ * - `founder`: without data, creating the cluster together with the others;
+ * - `newcomer`: without data, copying it from the others.
  */
 export type StartsAs = 'member' | 'founder' | 'newcomer'
 
 export interface Starting {
   node: LocalNodeConfig
   as: StartsAs
-  /** The node starts only once the others serve, or fail to elect a leader. */
+  /** The node starts only after the others are serving or have failed to elect a leader. */
   isSpare?: boolean
 }
 
-/** A new etcd has some twenty log entries. A cluster in use exceeds this limit within a minute. */
+/** A new etcd has about twenty log entries. A cluster in use exceeds this limit within a minute. */
 const foundingEntries = 100
 
 /**
  * Decides which nodes start, and how.
  *
- * A node that lost some or all of its data has forgotten entries that it confirmed. It would still vote, and with a
- * lagging node it could form a majority that never saw the last sales. So only whole nodes start, and only if they are a
- * majority. The most advanced start first, just enough for a quorum: the notes are up to a minute old, so a node rolled
- * back by less than that looks whole.
- * @param usedBefore this data folder has had a venue, so a node without data has lost its data
- * @throws LocalClusterFailure `data-lost` when a person has to decide
+ * A node that lost some or all of its data is missing entries that it acknowledged. It would still vote, and together
+ * with a lagging node it could form a majority that never saw the latest sales. So only intact nodes start, and only if
+ * they are a majority. The most up-to-date nodes start first, just enough for a quorum, because the recorded positions
+ * are up to a minute old and a node rolled back by less than that looks intact.
+ * @param usedBefore whether this data folder has held a venue before, in which case a node without data has lost it
+ * @throws LocalClusterFailure `data-lost` if the user has to decide what to do
  */
 export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Starting[] {
   const isNoted = found.some(({ node }) => node.memberId !== undefined)
@@ -70,7 +70,7 @@ export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Sta
   if (!isBegun && !usedBefore) return found.map(({ node, end }) => ({ node, as: end ? 'member' : 'founder' }))
 
   const whole = found.filter(({ node, end }) => dataOf(end, node) === 'whole')
-  // A cluster that an earlier release began has no notes: there, every node votes.
+  // A cluster created by an earlier release has no recorded positions, and all its nodes are voters.
   const voters = found.filter(({ node }) => !isNoted || node.memberId !== undefined)
   if (2 * whole.filter(one => voters.includes(one)).length <= voters.length)
     throw new LocalClusterFailure('data-lost', sentenceOf(voters))

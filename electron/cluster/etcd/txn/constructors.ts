@@ -6,7 +6,7 @@ export const absent = (key: string): Compare => ({ key, target: 'create', is: '=
 /** The key exists. */
 export const present = (key: string): Compare => ({ key, target: 'create', is: '>', revision: 0 })
 
-/** Nobody wrote this key since it was read at `modRevision`; 0 stands for a key that was absent. */
+/** The key has not been written since it was read at `modRevision`. Use 0 for a key that did not exist. */
 export const unchanged = (key: string, modRevision: number): Compare => ({
   key,
   target: 'mod',
@@ -16,11 +16,11 @@ export const unchanged = (key: string, modRevision: number): Compare => ({
 
 export interface PutOptions {
   leaseId?: string | undefined
-  /** The key keeps the lease it is on; etcd refuses the transaction if there is no such key. */
+  /** The key keeps its current lease. etcd rejects the transaction if the key does not exist. */
   ignoreLease?: boolean
 }
 
-/** Without a lease in `options` the key is taken off the one it was on. */
+/** If `options` has no lease, the key is detached from its current lease. */
 export const put = (key: string, value: string, options: PutOptions = {}): Op => ({
   op: 'put',
   key,

@@ -1,6 +1,6 @@
 import type { Txn } from '../model'
 
-/** etcd's `--max-txn-ops`: what a transaction may carry in each of compares, success and failure. */
+/** etcd's `--max-txn-ops`: the maximum length of each of a transaction's compare, success and failure lists. */
 export const maxOps = 128
 
 /**

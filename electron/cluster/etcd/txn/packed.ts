@@ -3,9 +3,9 @@ import { nested } from './constructors'
 import { maxOps } from './fits'
 
 /**
- * Nests lists that are longer than etcd takes. The results then come nested too: read them through `flattened`.
- * @throws when it cannot be packed: more than 128 compares (nested ones could not undo what stands beside them; use a
- * compare over a range), or more operations than two levels carry (4,096 beside few compares).
+ * Nests lists that exceed etcd's limit. The results are then nested too, so read them with `flattened`.
+ * @throws if the transaction has more than 128 compares (a failed nested compare could not undo its sibling operations,
+ * so use a range compare instead), or more operations than fit in two levels (4,096 if there are few compares).
  */
 export function packed(txn: Txn): Txn {
   const { compare, success, failure = [] } = txn
@@ -19,7 +19,7 @@ export function packed(txn: Txn): Txn {
   throw new Error(`A transaction cannot carry ${success.length} and ${failure.length} operations`)
 }
 
-/** @returns the list in at most `longest` nested parts of at most `room`, or nothing when it does not fit. */
+/** @returns the list as at most `longest` nested parts of at most `room` operations each, or undefined if it does not fit. */
 function nestIn(ops: readonly Op[], longest: number, room: number): readonly Op[] | undefined {
   if (ops.length <= longest) return ops
   const parts = Math.ceil(ops.length / room)

@@ -32,7 +32,7 @@ async function countOf(connection: Connection, prefix: string): Promise<number> 
 }
 
 describe('a transaction', () => {
-  it('creates a key once, and tells the second who has it', async () => {
+  it('creates a key once, and returns the existing value to a second writer', async () => {
     const connection = cluster.connection()
     const claim = (owner: string) =>
       connection.txn({ compare: [absent('claim')], success: [put('claim', owner)], failure: [get('claim')] })
@@ -52,7 +52,7 @@ describe('a transaction', () => {
     })
   })
 
-  it('takes 0 as the revision of a key that is absent', async () => {
+  it('treats 0 as the revision of an absent key', async () => {
     const connection = cluster.connection()
     const write = (modRevision: number) =>
       connection.txn({ compare: [unchanged('basket', modRevision)], success: [put('basket', 'x')] })
@@ -63,7 +63,7 @@ describe('a transaction', () => {
     expect((await write(first.revision)).succeeded).toBe(true)
   })
 
-  it('keeps a key on its lease, or takes it off', async () => {
+  it('keeps a key’s lease, or detaches the key from it', async () => {
     const connection = cluster.connection()
     const leaseId = await connection.leases.grant(60)
     const leaseAfter = async (op: Op) => {
@@ -91,7 +91,7 @@ describe('a transaction', () => {
     expect(await countOf(connection, '')).toBe(2)
   })
 
-  it('sees nothing of another namespace', async () => {
+  it('cannot see another namespace', async () => {
     const [north, south] = [cluster.connection(), cluster.connection()]
     await north.txn({ compare: [], success: puts(3) })
     const { succeeded, results } = await south.txn({
@@ -137,7 +137,7 @@ describe('a packed transaction', () => {
     expect(await countOf(connection, 'k')).toBe(0)
   })
 
-  it('is as large as two levels carry, beside few compares and beside many', async () => {
+  it('can fill two levels, with few compares or with many', async () => {
     const connection = cluster.connection()
     const carries = async (compares: number, count: number) => {
       const compare = Array.from({ length: compares }, (_, n) => absent(`free${n}`))
@@ -161,7 +161,7 @@ describe('a packed transaction', () => {
     )
   })
 
-  it('runs what was nested by hand too', async () => {
+  it('also runs manually nested transactions', async () => {
     const connection = cluster.connection()
     const { results } = await connection.txn({
       compare: [],

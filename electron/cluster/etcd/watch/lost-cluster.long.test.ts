@@ -13,7 +13,7 @@ import { type LocalCluster, obtainEtcd, startLocalCluster } from '../local'
 import { withoutNotes } from '../local/cluster-file'
 import { put } from '../txn'
 
-/** A cluster of one that can lose everything and come back on the same ports. */
+/** A single-node cluster that can be wiped and restarted on the same ports. */
 async function startForgetfulCluster() {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-test-'))
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })
@@ -25,7 +25,7 @@ async function startForgetfulCluster() {
       await cluster.stop()
       await rm(join(dataDir, 'etcd'), { recursive: true })
       const file = join(dataDir, 'cluster.json')
-      // Drop the notes: no cluster is founded on nodes that are known to have had data.
+      // Drop the recorded positions, because a new cluster is never created on nodes that are known to have had data.
       const drawn = withoutNotes(JSON.parse(await readFile(file, 'utf8')))
       await writeFile(file, JSON.stringify({ ...drawn, ...(token === 'new' && { token: randomUUID() }) }))
       cluster = await start()
@@ -37,11 +37,11 @@ async function startForgetfulCluster() {
   }
 }
 
-describe('a mirror whose cluster was made anew on the same ports', () => {
+describe('a mirror whose cluster was recreated on the same ports', () => {
   it.each([
     { token: 'new', seen: 'by the cluster id' },
     { token: 'kept', seen: 'by the revision, which went back' },
-  ] as const)('begins anew: token $token, seen $seen', async ({ token }) => {
+  ] as const)('starts over: token $token, seen $seen', async ({ token }) => {
     await using cluster = await startForgetfulCluster()
     const connection = connect({ ...cluster, namespace: 'house/', seed: 'T01', log: quietLog })
     const changed = vi.fn()
@@ -66,7 +66,7 @@ describe('a mirror whose cluster was made anew on the same ports', () => {
 })
 
 describe('a mirror on a member that lost its quorum', () => {
-  it('says so instead of staying silent, and has lost nothing when the others are back', async () => {
+  it('reports the loss instead of going silent, and has missed nothing when the others return', async () => {
     await using cluster = await startCluster({ nodes: 3 })
     const connection = cluster.connection()
     using mirror = recordMirror(connection)
@@ -74,7 +74,7 @@ describe('a mirror on a member that lost its quorum', () => {
     const others = cluster.nodes.filter(node => node.endpoint !== mirror.state.endpoint)
     for (const node of others) node.signal('SIGSTOP')
     try {
-      // Three election timeouts without a leader: the member ends streams that asked for one.
+      // After three election timeouts without a leader, the member ends the streams that require one.
       await eventually(() => expect(mirror.state.phase).toBe('reconnecting'))
     } finally {
       for (const node of others) node.signal('SIGCONT')

@@ -27,7 +27,7 @@ async function writeRevisions(connection: Connection, count: number, value: stri
   return revisions.sort((a, b) => a - b)
 }
 
-/** Two connections on one namespace: one straight, one through a proxy. */
+/** Two connections to one namespace: one direct, and one through a proxy. */
 async function beside() {
   const [endpoint = ''] = cluster.endpoints
   const proxy = await startFaultProxy(endpoint)
@@ -37,7 +37,7 @@ async function beside() {
 }
 
 describe('a mirror', () => {
-  it('begins with what is there and goes on with what changes, a revision at a time', async () => {
+  it('starts with the existing keys, then delivers changes one revision at a time', async () => {
     const connection = cluster.connection()
     await connection.txn({ compare: [], success: [put('a', '1'), put('b', '1')] })
     using mirror = recordMirror(connection)
@@ -65,7 +65,7 @@ describe('a mirror', () => {
     expect(mirror.state).toMatchObject({ revision, endpoint: connection.endpoints[0] })
   })
 
-  it('loses no event and repeats none when it is cut six times while it catches up on 6,000', async () => {
+  it('neither loses nor repeats an event when disconnected six times while catching up on 6,000', async () => {
     const { proxy, straight, through } = await beside()
     await using _ = proxy
     const cutAt = new Set([300, 1_200, 2_100, 3_300, 4_400, 5_500])
@@ -88,12 +88,12 @@ describe('a mirror', () => {
     expect(mirror.phases.filter(phase => phase === 'reconnecting').length).toBeGreaterThanOrEqual(6)
   })
 
-  it('delivers a revision whole that etcd sends in fragments', async () => {
+  it('delivers a revision in one piece when etcd sends it in fragments', async () => {
     const connection = cluster.connection()
     const sizes: number[] = []
     using mirror = recordMirror(connection, { onChanges: (_, changes) => sizes.push(changes.length) })
     await eventually(() => expect(mirror.state.phase).toBe('live'))
-    // Keys alone make it large: 3 MB of events, where etcd fragments at 2, from one deletion.
+    // Long keys make a single deletion produce 3 MB of events, and etcd fragments at 2 MB.
     const keys = Array.from({ length: 3_000 }, (_, n) => `seat${n}`.padEnd(1_000, 'x'))
     for (let at = 0; at < keys.length; at += 1_000) {
       const success = keys.slice(at, at + 1_000).map(key => put(key, ''))
@@ -104,7 +104,7 @@ describe('a mirror', () => {
     expect(sizes).toEqual([1_000, 1_000, 1_000, 3_000])
   })
 
-  it('takes a new picture when what it missed has been compacted', async () => {
+  it('takes a new snapshot when the revisions that it missed have been compacted', async () => {
     const { proxy, straight, through } = await beside()
     await using _ = proxy
     await straight.txn({ compare: [], success: [put('k0', 'old'), put('gone', 'old')] })
@@ -127,7 +127,7 @@ describe('a mirror', () => {
     expect(mirror.picture.get('gone')).toBe('back')
   })
 
-  it('begins its picture again when it is compacted between two pages', async () => {
+  it('restarts its snapshot after a compaction between two pages', async () => {
     const connection = cluster.connection()
     await writeRevisions(connection, 30, 'x')
     let compacted = 0
@@ -152,7 +152,7 @@ describe('a mirror', () => {
     expect(mirror.picture).toEqual(await freshPicture(connection))
   })
 
-  it('reads only some prefixes at first, all of them at one revision, and watches the rest', async () => {
+  it('reads only some prefixes at first, all at one revision, and watches the rest', async () => {
     const connection = cluster.connection()
     await connection.txn({
       compare: [],
@@ -166,7 +166,7 @@ describe('a mirror', () => {
     expect(mirror.picture.get('order:2')).toBe('d')
   })
 
-  it('notices a peer that froze, and goes on at another endpoint from where it was', async () => {
+  it('detects a frozen peer, and resumes on another endpoint where it left off', async () => {
     const [endpoint = ''] = cluster.endpoints
     await using first = await startFaultProxy(endpoint)
     await using second = await startFaultProxy(endpoint)
@@ -188,13 +188,13 @@ describe('a mirror', () => {
     expect(mirror.revisions).toEqual([revision])
   })
 
-  it('gives up a member that does not acknowledge the watch', async () => {
+  it('abandons a member that does not acknowledge the watch', async () => {
     const [endpoint = ''] = cluster.endpoints
     await using first = await startFaultProxy(endpoint)
     await using second = await startFaultProxy(endpoint)
     const straight = cluster.connection()
     const through = cluster.connection(straight.namespace, { endpoints: [first.address, second.address] })
-    // Answers reads, and is silent by the time the watch is asked for.
+    // This member answers reads, but stops responding before the watch is requested.
     const silent = {
       ...through,
       openWatch: (request: Parameters<Connection['openWatch']>[0]) => {
@@ -209,7 +209,7 @@ describe('a mirror', () => {
     expect(mirror.snapshots).toHaveLength(1)
   })
 
-  it('is not disturbed by a deadline that passes on a call to the same member', async () => {
+  it('is unaffected when a call to the same member times out', async () => {
     const { proxy, straight, through } = await beside()
     await using _ = proxy
     using mirror = recordMirror(through)
@@ -247,7 +247,7 @@ describe('a mirror', () => {
     expect(openWatch).toHaveBeenCalledTimes(1)
   })
 
-  it('says nothing after it was closed', async () => {
+  it('makes no callbacks after it is closed', async () => {
     const connection = cluster.connection()
     const mirror = recordMirror(connection)
     await eventually(() => expect(mirror.state.phase).toBe('live'))

@@ -6,30 +6,30 @@ import { type WatchEnd, watchOnce } from './watch-once'
 
 export interface MirrorOptions {
   connection: Connection
-  /** What is watched; '' is the whole namespace. */
+  /** The prefix to watch. '' is the whole namespace. */
   prefix: string
-  /** What a snapshot reads, where that is less than what is watched. */
+  /** The prefixes that a snapshot reads, if they cover less than the watched prefix. */
   snapshotPrefixes?: readonly string[]
-  /** The caller already has everything up to here. No snapshot is taken if the watch can continue from it. */
+  /** The caller already has everything up to this point. No snapshot is taken if the watch can resume from it. */
   after?: WatchSnapshot | undefined
   log: Log
   /**
-   * Begins a picture of all keys at one revision, at the start and whenever the watch cannot continue. A picture that
-   * never gets `done` was abandoned; the next one starts empty.
+   * Begins a snapshot of all keys at one revision, at startup and whenever the watch cannot resume. If `done` is never
+   * called, the snapshot was abandoned, and the next one starts empty.
    */
   onSnapshot(): MirrorTarget
-  /** All changes of one revision, each revision exactly once, in order. */
+  /** Receives all the changes of one revision. Each revision is delivered exactly once, in order. */
   onChanges(revision: number, changes: KeyValueChange[]): void
   onState(state: MirrorState): void
 }
 
-/** A picture that is being taken. */
+/** Receives a snapshot while it is being read. */
 export interface MirrorTarget {
   /** Receives some of the keys, in no particular order. Reading continues when the call has settled. */
   take(kvs: readonly KeyValue[]): void | Promise<void>
-  /** Called after the snapshot's prefixes are read. Returns further parts to read at the same revision. */
+  /** Called after the snapshot's prefixes have been read. Returns further parts to read at the same revision. */
   others?(snapshot: WatchSnapshot): Promise<readonly SnapshotSelector[]>
-  /** The picture is complete, and replaces everything delivered before it. */
+  /** The snapshot is complete, and replaces everything delivered before it. */
   done(snapshot: WatchSnapshot): void
 }
 
@@ -40,7 +40,7 @@ export interface MirrorState {
   since: Date
   /** Everything up to this revision has been delivered; 0 before the first snapshot. */
   revision: number
-  /** When the watch last said anything. A member without news is silent: keep a heartbeat key under the prefix. */
+  /** When the watch last received a response. An idle watch receives nothing, so keep a heartbeat key under the prefix. */
   lastResponseAt: Date | undefined
   endpoint: string | undefined
 }
@@ -52,9 +52,9 @@ export interface Mirror {
 }
 
 /**
- * Follows the keys under a prefix without ever losing or repeating a change: a snapshot at revision R, then the watch
- * from R+1 with a cursor of our own. Where the watch cannot be continued (compacted past the cursor, another cluster,
- * a revision that went back, cancelled for any reason) it takes a new snapshot.
+ * Follows the keys under a prefix without losing or repeating a change. It takes a snapshot at revision R, then watches
+ * from R+1 with its own cursor. It takes a new snapshot whenever the watch cannot resume: after a compaction past the
+ * cursor, a change of cluster, a revision rollback or a cancellation for any reason.
  */
 export function mirror(options: MirrorOptions): Mirror {
   const { connection, prefix, snapshotPrefixes = [prefix], log, onSnapshot, onChanges, onState } = options
@@ -85,7 +85,7 @@ export function mirror(options: MirrorOptions): Mirror {
     }
   }
 
-  /** Retries until a snapshot succeeds: the cluster may be electing a leader, or compact during a long snapshot. */
+  /** Retries until a snapshot succeeds. The cluster may be electing a leader, or may be compacted during a long snapshot. */
   const nextSnapshot = async (): Promise<{ picture: MirrorTarget; snapshot: WatchSnapshot }> => {
     for (let tries = 1; ; tries++) {
       const picture = onSnapshot()
@@ -106,7 +106,7 @@ export function mirror(options: MirrorOptions): Mirror {
     }
   }
 
-  /** Follows the watch over as many streams as it takes. @returns why it cannot be continued. */
+  /** Follows the watch, reopening the stream as often as needed. @returns the reason why it cannot be resumed. */
   const follow = async (clusterId: string): Promise<string> => {
     let tries = 0
     let avoid: string | undefined
@@ -178,8 +178,8 @@ const firstPauseMs = 50
 const longestPauseMs = 2_000
 
 /**
- * How long to wait before a further try: not at all before the first, then twice as long each time, with jitter so that
- * the tills of a venue do not come back in step.
+ * The delay before a retry. The first retry is immediate, then the delay doubles each time, with jitter so that a venue's
+ * tills do not all reconnect together.
  */
 function pauseBeforeTry(tries: number): number {
   if (tries <= 0) return 0
@@ -187,7 +187,7 @@ function pauseBeforeTry(tries: number): number {
   return longest / 2 + (Math.random() * longest) / 2
 }
 
-/** The changes in runs of one revision each; they come in revision order. */
+/** Groups changes by revision. They must already be in revision order. */
 export function byRevision(changes: readonly KeyValueChange[]): [revision: number, changes: KeyValueChange[]][] {
   const runs: [number, KeyValueChange[]][] = []
   for (const change of changes) {

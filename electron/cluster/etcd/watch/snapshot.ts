@@ -1,19 +1,21 @@
 import { ClusterFailure, type Connection, type KeyValue } from '../model'
 
-/** At which revision, of which cluster, everything was read. */
+/** The revision and cluster at which a snapshot was read. */
 export interface WatchSnapshot {
   revision: number
   clusterId: string
 }
 
-/** All keys under a prefix, those of them that were written after a revision, or single keys. */
+/** All keys under a prefix, only those written after a given revision, or individual keys. */
 export type SnapshotSelector = string | { prefix: string; writtenAfter: number } | { keys: readonly string[] }
 
 /**
- * Reads all keys under the prefixes, in pages and in parallel, at the revision of the first page, which the others wait
- * for. Each page goes to `take`, in no particular order, and is not kept. Each prefix reads one page ahead of `take`.
- * @param others called after `prefixes` are read; returns further parts to read
- * @throws ClusterFailure `compacted` when a page's revision was compacted before it was read; begin again.
+ * Reads all keys under the prefixes, in pages and in parallel. The first page is read alone and fixes the revision for
+ * the rest. Pages are passed to `take` in no particular order and are not retained. Each prefix reads one page ahead of
+ * `take`.
+ * @param others called after `prefixes` have been read; returns further parts to read
+ * @throws ClusterFailure `compacted` if the revision is compacted before a page is read, in which case the caller should
+ * start over.
  */
 export async function takeSnapshot(
   connection: Connection,

@@ -1,9 +1,9 @@
 import type { ClusterFailure, Connection, WatchResponse } from '../model'
 
-/** A stream that stayed open this long was not refused outright, so the next try need not wait. */
+/** A stream that stayed open this long was not rejected outright, so the next attempt needs no delay. */
 const stoodMs = 1_000
 
-/** How a stream ended: the next one can go on from the cursor, or a snapshot is needed first, or all is over. */
+/** What to do after a stream ends: resume from the cursor, take a snapshot first, or stop. */
 export interface WatchEnd {
   next: 'watch' | 'snapshot' | 'nothing'
   why: string
@@ -26,7 +26,7 @@ export interface WatchOnceOptions {
   onResponse(response: WatchResponse): void
 }
 
-/** Watches over one stream until it ends. @throws the signal's reason when it is aborted. */
+/** Watches over a single stream until it ends. @throws the signal's reason if it is aborted. */
 export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
   const { connection, prefix, clusterId, avoid, signal, cursor, onOpen, onResponse } = options
   signal.throwIfAborted()
@@ -50,7 +50,7 @@ export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
       reject(signal.reason)
     }
 
-    /** This member may just lag behind the previous one. Only a linearizable read proves that the cluster went back. */
+    /** This member may just lag behind the previous one. Only a linearizable read proves that the cluster was rolled back. */
     const verifyRevision = async () => {
       const newest = await connection.range(prefix, `${prefix}\0`, { countOnly: true })
       if (newest.clusterId !== clusterId || newest.revision < cursor() - 1)
@@ -82,6 +82,6 @@ export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
 
 function nextAfter({ kind, reason }: ClusterFailure): WatchEnd['next'] {
   if (reason === 'closed') return 'nothing'
-  // Compacted past the cursor, or not allowed: only a new snapshot can tell.
+  // Either compacted past the cursor or denied permission. Only a new snapshot can show which.
   return kind === 'refused' ? 'snapshot' : 'watch'
 }

@@ -7,7 +7,7 @@ import { identityIn, writeRecord } from '../record'
 import { type RosterEntry, generationOf, type Roster } from '../rules/roster'
 import { type Joined, joinedIn } from './join'
 
-/** Writes the first roll of a venue whose embedded cluster has one node. That node keeps its ports and its data. */
+/** Writes the first roster for a venue whose embedded cluster has one node. That node keeps its ports and its data. */
 export async function foundVenue(
   dataDir: string,
   namespace: string,

@@ -14,13 +14,16 @@ const wrongSecretsAtMost = 5
 export interface Invite {
   address: string
   keepsData: boolean
-  /** The code that pages show. It replaces the one before; a script's codes are valid side by side. */
+  /**
+   * Whether the code is shown on screen. Such a code replaces the previous one, whereas several codes created by scripts
+   * can be valid at the same time.
+   */
   isShown: boolean
 }
 
 export type AgentInvitations = ReturnType<typeof keepInvitations>
 
-/** Each code lets one computer into the roll. */
+/** Each code admits one computer to the roster. */
 export function keepInvitations({ identity, memory, sight, log }: NodeAgentDependencies) {
   const open = new Map<string, Invite & { code: string; until: string }>()
   let ended: InvitationsState['ended']
@@ -80,7 +83,7 @@ export function keepInvitations({ identity, memory, sight, log }: NodeAgentDepen
       const { roll: roster } = memory.now
       const invitation = open.get(secret)
       if (roster.struck.includes(id)) return { is: 'struck' }
-      // A power cut may have kept it from saving the first answer.
+      // A power cut may have prevented the computer from saving the first response.
       if (!invitation && id in roster.computers) return { is: 'joined', roll: roster }
       if (!invitation) {
         if (++wrongSecrets >= wrongSecretsAtMost) end(() => true, 'guessed')

@@ -18,7 +18,7 @@ import { welcome } from './welcome'
 
 const answersWithinMs = 10_000
 
-/** What a data folder must save to belong to a venue of computers. */
+/** The details that a data folder must save when it joins a multi-computer venue. */
 export interface Joined {
   /** The node agent's subfolder. */
   keeper: string
@@ -36,9 +36,9 @@ export const joinedIn = (keeper: string, roster: Roster): Joined => ({
 
 interface Joining {
   dataDir: string
-  /** The subfolder of the node agent that the data folder has now. */
+  /** The subfolder of the data folder's current node agent. */
   keeper?: string | undefined
-  /** How that node agent sees its venue, if this process follows it. */
+  /** That node agent's view of its venue, if this process is connected to it. */
   topology?: Topology | undefined
   log: Log
 }
@@ -46,16 +46,16 @@ interface Joining {
 const unusable = (reason: 'own' | 'silent' | 'over' | 'revoked') =>
   new Refusal('INVITATION_UNUSABLE', { reason })
 
-/** @throws Refusal `COMPUTERS_REFUSED` if the venue sells with this computer's vote */
+/** @throws Refusal `COMPUTERS_REFUSED` if this computer is a voter in a venue that can currently sell */
 export function expectFreeToLeave(topology: Topology | undefined): void {
   if (topology?.canSell && topology.computers.some(({ isThis, role }) => isThis && role === 'voter'))
     throw refused('votes')
 }
 
 /**
- * Joins the venue whose node agent has made a code. A computer that is in that venue already stays who it is, unless it
- * was shut out or is a clone. A clone's files are put aside, because they are another till's.
- * @returns undefined if no node agent made the code
+ * Joins the venue whose node agent issued the code. A computer that already belongs to that venue keeps its identity,
+ * unless its access was revoked or it is a clone. A clone's files are moved aside, because they belong to another till.
+ * @returns undefined if the code was not issued by a node agent
  * @throws Refusal `INVITATION_UNUSABLE`, `COMPUTERS_REFUSED`
  */
 export async function joinVenue(
@@ -76,7 +76,7 @@ export async function joinVenue(
       formerHouseId = undefined
     }
   } else expectFreeToLeave(topology)
-  // The key belongs to the code, so after a power cut the same code works again.
+  // The key is stored under the code, so the same code works again after a power cut.
   const joined = await showCode(
     code,
     `computers/${code.fingerprint.slice(0, 4)}${code.secret}`,
@@ -96,7 +96,7 @@ async function showCode(code: Invitation, keeper: string, { dataDir, log }: Join
   const meet = async () => {
     const met = await knock(identity, address, port, answersWithinMs / 2).catch(
       (error: NodeJS.ErrnoException) => {
-        // Nobody listens there once the application that invited is closed.
+        // The port closes when the inviting application exits.
         throw unusable(error.code === 'ECONNREFUSED' ? 'over' : 'silent')
       },
     )
@@ -104,7 +104,7 @@ async function showCode(code: Invitation, keeper: string, { dataDir, log }: Join
   }
   const first = await meet()
   if (!first) return void (known ?? (await rm(folder, { recursive: true })))
-  // Fetching an etcd can take minutes, so no connection stays open meanwhile.
+  // Downloading etcd can take minutes, so close the connection first.
   first.socket.destroy()
   const programs = programsIn(folder, { log })
   const ask = async (program: EtcdBinary | undefined) => {
@@ -128,7 +128,7 @@ async function showCode(code: Invitation, keeper: string, { dataDir, log }: Join
   }
   if (answer.is === 'older-etcd') throw refused(answer.is, answer.needed)
   if (answer.is !== 'joined') return answer.is
-  // A running node agent owns its record, and hears the news over its link.
+  // A running node agent owns its record, and receives the update over its link.
   if (!isRunning) {
     const roster = known ? merged(known.roll, answer.roll) : answer.roll
     await writeRecord(folder, {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { roster } from '../rules/roster'
 
-/** The answer to a computer that shows a code. */
+/** The response to a computer that presents an invitation code. */
 export const welcome = z.discriminatedUnion('is', [
   z.object({ is: z.literal('joined'), roll: roster }),
   z.object({ is: z.literal('older-etcd'), needed: z.string() }),

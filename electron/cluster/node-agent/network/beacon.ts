@@ -5,7 +5,7 @@ import type { Log } from '../../../platform/logging/log'
 const beaconPort = 23_790
 const beacon = /^ticketcd ([\da-f]{64}) ([\w-]{36})$/
 
-/** Tells the local network that this computer is here. What it hears is only an address to try. */
+/** Announces this computer on the local network. A received beacon is only treated as an address to try. */
 export function openBeacon(
   identity: { id: string; runId: string; log: Log },
   onHeard: (id: string, address: string) => void,
@@ -25,7 +25,7 @@ export function openBeacon(
   })
   return function send(): void {
     if (!isOpen) return
-    // A network that is down takes nothing, and the next beacon follows in a second.
+    // Ignore send errors while the network is down. The next beacon follows in a second.
     for (const address of broadcastAddresses())
       socket.send(`ticketcd ${identity.id} ${identity.runId}`, beaconPort, address, () => {})
   }

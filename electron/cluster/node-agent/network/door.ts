@@ -5,7 +5,7 @@ import { readLine } from '../../../platform/processes/lines'
 import { handshakeTimeout, keepConnections } from '../../etcd/gateway/connections'
 import { type Identity, idOf } from '../record'
 
-/** Tells a computer from its clone. `upMs` is how long the process has run. */
+/** Distinguishes a computer from its clone. `upMs` is the uptime of the process. */
 export const run = z.object({ runId: z.string(), upMs: z.number() })
 export type AgentRun = z.infer<typeof run>
 
@@ -13,7 +13,7 @@ export type AgentRun = z.infer<typeof run>
 export const way = z.object({ side: z.enum(['client', 'peer']), token: z.string() })
 export type AgentRoute = z.infer<typeof way>
 
-/** The first line of each connection says what it is for. */
+/** The first line of each connection states its purpose. */
 const opening = z.discriminatedUnion('is', [
   run.extend({ is: z.literal('link') }),
   way.extend({ is: z.literal('tunnel'), runId: z.string() }),
@@ -23,23 +23,23 @@ const opening = z.discriminatedUnion('is', [
     secret: z.string(),
     host: z.string().max(300),
     etcd: z.string().optional(),
-    /** The caller's own node agent runs, so a link with its key is no sign of a clone. */
+    /** The caller's own node agent is running, so an existing link with its key does not indicate a clone. */
     isRunning: z.boolean(),
   }),
 ])
 export type AgentHandshake = z.infer<typeof opening>
 
-/** A connection to another computer, which has proved that it has the key with this `id`. */
+/** A connection to another computer that has proved it holds the key with this `id`. */
 export interface Met {
   socket: TLSSocket
   id: string
 }
 
-/** No authority vouches for a computer. Both ends compare the other's fingerprint with their roll. */
+/** There is no certificate authority. Each side checks the other's fingerprint against its roster. */
 const shown = ({ certificate, key }: Identity) =>
   ({ cert: certificate, key, rejectUnauthorized: false, minVersion: 'TLSv1.3' }) as const
 
-/** @throws when nobody answers there */
+/** @throws if there is no response from that address */
 export async function knock(identity: Identity, host: string, port: number, withinMs = 3_000): Promise<Met> {
   const socket = connect({ host, port, ...shown(identity) }).on('error', () => {})
   try {
@@ -52,8 +52,8 @@ export async function knock(identity: Identity, host: string, port: number, with
 }
 
 /**
- * The one port at which other computers reach this one.
- * @returns how to stop listening. Open connections stay.
+ * Listens on the single port through which other computers reach this one.
+ * @returns a function that stops listening, leaving existing connections open.
  */
 export async function openDoor(options: {
   identity: Identity

@@ -22,7 +22,7 @@ export function findOthers({ identity, memory, log }: NodeAgentDependencies, lin
 
   return {
     missing,
-    /** Tries where each was last, where the others see it, and where its beacon comes from. */
+    /** Tries each computer's last known address, the address at which the others reach it, and the source of its beacon. */
     byAddress(): void {
       const { roll: roster, lastHeard } = memory.now
       if (roster.isOnNetwork) sendBeacon ??= openBeacon({ id: identity.id, runId: links.runId, log }, call)
@@ -32,7 +32,7 @@ export function findOthers({ identity, memory, log }: NodeAgentDependencies, lin
         for (const { word } of links.all.values()) void call(id, word?.reaches[id])
       }
     },
-    /** One name at a time, because a lookup takes one of the few threads that also write files. */
+    /** Resolve one name at a time, because each lookup occupies one of the few threads that also write files. */
     async byName(): Promise<void> {
       const { roll: roster } = memory.now
       for (const id of roster.isOnNetwork ? missing() : []) {

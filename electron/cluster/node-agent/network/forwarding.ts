@@ -4,8 +4,8 @@ import { entryOf } from '../rules/roster'
 import type { AgentLinks } from './links'
 
 /**
- * Makes the other computers' nodes appear on this one's loopback, so that etcd never learns an address that can change. A
- * port is open only while its link is, so a call to a silent computer fails at once.
+ * Exposes the other computers' nodes on this computer's loopback, so that etcd never sees an address that can change. A
+ * port is open only while its link is up, so a call to an unreachable computer fails immediately.
  * @returns a function that opens and closes the ports
  */
 export function forwarding({ memory, log }: NodeAgentDependencies, links: AgentLinks): () => void {
@@ -21,7 +21,7 @@ export function forwarding({ memory, log }: NodeAgentDependencies, links: AgentL
     servers.set(port, server)
     server.listen({ port, host: '127.0.0.1', exclusive: true }).on('error', err => {
       servers.delete(port)
-      // Another till on this machine may forward the port already, and then it serves both.
+      // Another till on this machine may already be forwarding the port, in which case it serves both tills.
       if (!taken.has(port))
         log.warn({ 'event.action': 'port-not-forwarded', err }, `port ${port} is in use by another program`)
       taken.add(port)

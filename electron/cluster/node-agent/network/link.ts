@@ -7,7 +7,7 @@ import { entryOf } from '../rules/roster'
 import { type AgentReport, word } from '../rules/word'
 import { knock, type Met, type AgentHandshake, type AgentRun, type AgentRoute, way } from './door'
 
-/** A computer that is silent for this long is off, asleep, or has another address. */
+/** A computer that sends nothing for this long is off, asleep or at a different address. */
 export const silenceMs = 3_000
 
 const message = z.discriminatedUnion('is', [
@@ -18,12 +18,13 @@ const message = z.discriminatedUnion('is', [
 export type AgentMessage = z.infer<typeof message>
 
 /**
- * The lasting connection to one other computer, with the tunnels that carry etcd's traffic. The side that opened the link
- * opens every tunnel too, so a firewall may block the other direction. The tunnels end with the link.
+ * The persistent connection to one other computer, with the tunnels that carry etcd's traffic. The side that opened the
+ * link also opens every tunnel, so it works even if a firewall blocks the other direction. The tunnels close with the
+ * link.
  */
 export class Link {
   readonly address: string
-  /** Both run on one machine, so each reaches the other's node without a tunnel. */
+  /** Both sides run on the same machine, so each reaches the other's node without a tunnel. */
   readonly isLocal: boolean
   readonly startedAt: number
   word: AgentReport | undefined
@@ -42,7 +43,7 @@ export class Link {
     this.startedAt = performance.now() - run.upMs
   }
 
-  /** Resolves when the link has ended. A message of a later release is passed over. */
+  /** Resolves when the link closes. Unknown messages from a later release are ignored. */
   async listen(onMessage: (message: AgentMessage) => void): Promise<void> {
     for await (const line of linesOf(this.met.socket, silenceMs)) {
       this.heardAt = performance.now()
@@ -57,7 +58,7 @@ export class Link {
     sendLine(this.met.socket, message)
   }
 
-  /** Carries a connection of this computer to the other's node. */
+  /** Tunnels a local connection to the other computer's node. */
   carry(near: Socket, side: AgentRoute['side']): void {
     const { token } = this.own.memory.now.roll.generation
     this.#keep(near)
@@ -68,7 +69,7 @@ export class Link {
     setTimeout(() => this.#awaited.delete(ticket) && near.destroy(), silenceMs)
   }
 
-  /** Takes a tunnel that the other computer has opened. */
+  /** Accepts a tunnel that the other computer has opened. */
   accept(far: Socket, opening: Extract<AgentHandshake, { is: 'tunnel' | 'called-back' }>): void {
     const near = opening.is === 'tunnel' ? this.#toOwnNode(opening) : this.#awaited.get(opening.ticket)
     if (opening.is === 'called-back') this.#awaited.delete(opening.ticket)
@@ -84,7 +85,7 @@ export class Link {
     this.cutTunnels()
   }
 
-  /** It calls back even without a node, so that the other side learns at once that there is none. */
+  /** Call back even if there is no local node, so that the other side finds that out immediately. */
   #callBack({ ticket, ...way }: AgentRoute & { ticket: string }): void {
     void this.#dig(this.#toOwnNode(way), { is: 'called-back', ticket, runId: this.own.runId })
   }

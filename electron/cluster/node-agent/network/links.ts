@@ -14,12 +14,12 @@ const reply = z.discriminatedUnion('is', [
   z.object({ is: z.enum(['struck', 'clone']) }),
 ])
 
-/** A clone keeps calling, and so hears this verdict again and again while the original runs. */
+/** A clone keeps reconnecting, so it receives this verdict repeatedly while the original is running. */
 const cloneForMs = 10_000
 
 export type AgentLinks = ReturnType<typeof keepLinks>
 
-/** One link to each other computer of the roll. What they say goes into this computer's memory. */
+/** Maintains one link to each other computer in the roster, and stores their messages in this computer's `memory`. */
 export function keepLinks(
   parts: NodeAgentDependencies,
   on: { change(): void; order(order: 'sell-here' | 'drill' | 'restart'): void },
@@ -47,7 +47,8 @@ export function keepLinks(
   async function use(met: Met, run: AgentRun, isOutgoing: boolean): Promise<void> {
     const { id } = met
     const known = links.get(id)
-    // When two call each other at once, both keep the call of the one with the lower id.
+    // If two computers connect to each other simultaneously, both keep the connection opened by the one with the lower
+    // id.
     const isSecond =
       known?.run.runId === run.runId && known.isOutgoing !== isOutgoing && isOutgoing !== identity.id < id
     if (isSecond || !belongs(id)) return void met.socket.destroy()
@@ -70,7 +71,10 @@ export function keepLinks(
     await memory.save().catch(() => {})
   }
 
-  /** Of two processes with one key, the younger is the clone. After a restart, the older one is silent. */
+  /**
+   * If two processes have the same key, the newer one is the clone. After an ordinary restart, the older one no longer
+   * responds.
+   */
   async function isClone(id: string, { runId, upMs }: AgentRun): Promise<boolean> {
     const startedAt = performance.now() - upMs
     if (id === identity.id) return startedAt > 0

@@ -13,14 +13,17 @@ const prefixOf = (token: string) => `${token.slice(0, 8)}-`
 export const nodeFolder = (folder: string, token: string, memberId: string): string =>
   join(nodesFolder(folder), prefixOf(token) + memberId)
 
-/** Moves a folder to `home`, for good. */
+/** Permanently moves a folder to `home`. */
 export async function moveIn(folder: string, from: string, home: string): Promise<void> {
   await mkdir(nodesFolder(folder), { recursive: true, mode: 0o700 })
   await rename(from, home)
   await syncFolder(nodesFolder(folder))
 }
 
-/** Takes the first computer's node over from its application. @throws LocalClusterFailure while that still runs it */
+/**
+ * Takes over the first computer's node from its application. @throws LocalClusterFailure if the application is still
+ * running the node
+ */
 export async function adopt({ dataDir, folder, memory, log }: NodeAgentDependencies, home: string): Promise<void> {
   const { adopts } = memory.now
   if (adopts === undefined) return
@@ -29,7 +32,10 @@ export async function adopt({ dataDir, folder, memory, log }: NodeAgentDependenc
   await memory.commit(() => ({ adopts: undefined }))
 }
 
-/** Deletes this generation's former nodes. Another generation's may have sales that the venue lacks, so they are put aside. */
+/**
+ * Deletes this generation's former nodes. Nodes from other generations may hold sales that the venue is missing, so they
+ * are moved aside instead.
+ */
 export async function clearFormerNodes(
   { dataDir, folder, memory, log }: NodeAgentDependencies,
   home: string | undefined,

@@ -14,7 +14,7 @@ import type { NodeAgentDependencies } from '../parts'
 import { entryOf, membersIn, type Roster } from '../rules/roster'
 import { nameIn } from '../rules/view'
 
-/** etcd's default, which holds on a Wi-Fi that loses packets. */
+/** etcd's default, which copes with packet loss on Wi-Fi. */
 const electionMs = 1_000
 
 export function nodeAt(roster: Roster, id: string, name = id): LocalNodeConfig {
@@ -22,19 +22,19 @@ export function nodeAt(roster: Roster, id: string, name = id): LocalNodeConfig {
   return { name, clientPort: client, peerPort: peer }
 }
 
-/** Ends the node that a killed node agent has left. */
+/** Stops a node that a killed node agent left running. */
 export const endLeftNode = ({ folder, log }: NodeAgentDependencies) => endLeftovers(join(folder, 'processes.json'), log)
 
 export type NodeProcess = Awaited<ReturnType<typeof startNode>>
 
-/** Starts this computer's node once, in `home`. It ends with the node agent. @throws LocalClusterFailure */
+/** Starts this computer's node once, in `home`. The node stops when the node agent does. @throws LocalClusterFailure */
 export async function startNode(
   { identity, folder, log }: NodeAgentDependencies,
   roster: Roster,
   home: string,
   binary: EtcdBinary,
 ) {
-  // etcd reads its list of members like the query of a URL.
+  // etcd parses its member list like a URL query string.
   const own = nodeAt(roster, identity.id, nameIn(roster, identity.id).replaceAll(/[=,&;%+]/g, ' '))
   const nodes = membersIn(roster).map(({ computer }) =>
     computer === identity.id ? own : nodeAt(roster, computer),
@@ -61,7 +61,7 @@ export async function startNode(
   let hasExited = false
   const supervision = supervise(log, ({ type }) => {
     if (type === 'started') return
-    // Only the node agent may start it again, after it has looked at the data.
+    // Only the node agent may restart the node, after checking its data.
     hasExited = true
     kill()
   })
@@ -72,13 +72,13 @@ export async function startNode(
   connection.moveTo({ endpoints, isInOrder: true })
   log.info({ 'event.action': 'node-started', 'file.path': home }, 'started this computer’s node')
   return {
-    /** To this node alone. */
+    /** A connection to this node only. */
     connection,
     hasExited: () => hasExited,
-    /** Whether its next start gives it a larger quota. */
+    /** Whether the node will get a larger quota at its next start. */
     hasOutgrown: () => hasOutgrown(quotaBytes, databaseBytes(plan.dataPath)),
     kill,
-    /** A leader first hands the leadership on. */
+    /** A leader transfers its leadership first. */
     async end(): Promise<void> {
       connection.close()
       await supervision.end()

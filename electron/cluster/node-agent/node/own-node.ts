@@ -14,11 +14,11 @@ import { adopt, clearFormerNodes, nodeFolder } from './node-folders'
 import { type NodeProcess, startNode } from './node-process'
 import { Progress } from './progress'
 
-/** How long a computer listens to the others before it judges its node. */
+/** How long a computer listens to the others before deciding whether to start its node. */
 const listensMs = 1_500
-/** A node that ends this often in a row, without having served in between, is taken for broken. */
+/** A node is considered broken if it exits this many times in a row without serving in between. */
 const failuresAtMost = 3
-/** Each try to fetch an etcd may download a list of packages. */
+/** Each attempt to fetch etcd may download a package list. */
 const fetchesAgainMs = 5 * 60_000
 export const drillMs = 10_000
 
@@ -26,7 +26,7 @@ export const drillMs = 10_000
 interface Tended {
   home: string
   memberId: string
-  /** Where its log ended when it last did not run; undefined without a log. */
+  /** The end of its log when it was last stopped, or undefined if it has no log. */
   logEnd: number | undefined
   failures: number
   problem?: string | undefined
@@ -35,7 +35,7 @@ interface Tended {
 
 export type OwnNode = ReturnType<typeof tendNode>
 
-/** Runs the node that the roll gives this computer, whenever the rules allow it. */
+/** Runs the node that the roster assigns to this computer, whenever the rules allow it. */
 export function tendNode(
   parts: NodeAgentDependencies & { etcd(): Promise<EtcdBinary>; isBarred(): boolean; hearsAll(): boolean },
 ) {
@@ -80,18 +80,18 @@ export function tendNode(
     )
   }
 
-  /** @returns undefined if it has stopped the node */
+  /** @returns undefined if the node had to be stopped */
   async function watch(tended: Tended, member: RosterMember): Promise<NodeState | undefined> {
     if (!tended.running) return undefined
     const { process, progress } = tended.running
     progress.note((await process.connection.members())[0])
-    // A computer that wakes up is like one that starts: somebody may have taken over meanwhile.
+    // Treat waking from sleep like a fresh start, because a failover may have happened in the meantime.
     const hasSlept = Date.now() - (memory.now.lastRun?.at ?? 0) > trustedForMs.afterCrash
     if (hasSlept) listensUntil = performance.now() + listensMs
     if (process.hasExited()) failed(tended, await lastComplaint(tended.home))
     if (hasSlept || process.hasExited() || !isWhole(sight(), member, indexOf(tended)))
       return void (await stop())
-    // No till sees the quota of a copy, which would stop the venue too. No sale waits for its restart.
+    // Tills cannot see a standby's quota, but reaching it would stop the venue too. Restarting a standby delays no sales.
     if (!member.votes && process.hasOutgrown()) return void (await stop())
 
     noteReached(member.memberId, progress.onDisk)
@@ -110,7 +110,7 @@ export function tendNode(
     if (!isWhole(seen, member, tended.logEnd)) return 'lost'
     const isListening = performance.now() < listensUntil && !parts.hearsAll()
     if (isListening || performance.now() < restsUntil) return idle
-    // An empty node asks the others who the members are.
+    // An empty node gets the member list from the others.
     if (tended.logEnd === undefined && !leaderIn(seen)) return idle
     if (!isVouchedFor && !startsUnasked(seen, memory.now.lastRun, Date.now())) return 'asking'
     try {
@@ -157,14 +157,15 @@ export function tendNode(
       if (state !== 'lost' && node.failures >= failuresAtMost)
         report = { ...report, state: 'failing', problem: node.problem }
     }
-    // The former data stays until a new node has everything.
+    // Keep the old data until a new node has caught up.
     if (hasFormer && (report?.state === 'leads' || report?.state === 'follows')) {
       hasFormer = false
       await clearFormerNodes(parts, home)
     }
   }
 
-  // It must not confirm one more sale while a look is under way.
+  // Kill the node immediately when the generation changes, so that it cannot confirm another sale while a check is still
+  // running.
   memory.onRoll(before => {
     if (before.generation.token !== memory.now.roll.generation.token) node?.running?.process.kill()
   })
@@ -173,11 +174,11 @@ export function tendNode(
     look: () => queue.execute(look),
     report: () => report,
     connection: () => node?.running?.process.connection,
-    /** A person says that nobody has taken over. */
+    /** Records a user's confirmation that no failover has happened. */
     vouch(): void {
       isVouchedFor = report?.state === 'asking'
     },
-    /** The next look starts it again. */
+    /** The next check starts the node again. */
     restart: () => queue.execute(stop),
     drill: () =>
       queue.execute(async () => {
@@ -185,7 +186,7 @@ export function tendNode(
         await stop()
         restsUntil = drillsUntil = performance.now() + drillMs
       }),
-    /** @param work gets the node's folder, if it has one */
+    /** @param work receives the node's folder, if there is one */
     whileStopped: <T>(work: (home: string | undefined, hasRun: boolean) => Promise<T>) =>
       queue.execute(async () => {
         const hasRun = node?.running !== undefined

@@ -15,7 +15,7 @@ import { identityIn, remember } from '../record'
 import { entryOf, generationOf, type Roster } from '../rules/roster'
 import { commonEtcd, programsIn } from './program'
 
-// They start processes, and a machine may be busy.
+// These tests start processes, and the machine may be busy.
 vi.setConfig({ testTimeout: 60_000 })
 
 let home: string
@@ -24,7 +24,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(home, { recursive: true, force: true }))
 
-/** A venue whose computers all keep data, and have these minor versions of etcd. */
+/** A venue whose computers all store data, with the given minor versions of etcd. */
 function venueOf(etcds: Record<string, string | undefined>, door = 1): Roster {
   const each = <T>(make: (id: string) => T) =>
     Object.fromEntries(Object.keys(etcds).map(id => [id, make(id)]))
@@ -54,11 +54,11 @@ const environmentWith = (name: string, mirror: string) => ({
 })
 
 describe.skipIf(process.platform === 'win32')(
-  'the etcd of a computer that joins (Windows runs no shell script)',
+  'the etcd of a joining computer (Windows cannot run shell scripts)',
   () => {
     const cacheDir = () => join(home, 'cache')
 
-    /** Asks as the node agent does before each start of its node. */
+    /** Chooses an etcd the way the node agent does before each start of its node. */
     async function nodeOf(roster: Roster, options: Omit<Parameters<typeof programsIn>[1], 'log'>) {
       const programs = programsIn(join(home, 'keeper'), { log, cacheDir: cacheDir(), ...options })
       const { version } = await programs.forNode(roster, minor => {
@@ -114,7 +114,7 @@ describe.skipIf(process.platform === 'win32')(
   },
 )
 
-/** Opens the door of a venue that runs this minor version, with the node agent's real invitations. */
+/** Starts accepting computers for a venue on this minor version, using the node agent's real invitation code. */
 async function invitationTo(etcd: string) {
   const folder = join(home, 'office')
   const identity = await identityIn(folder)

@@ -14,7 +14,7 @@ import { dataKeepersIn, entryOf, type Roster } from '../rules/roster'
 
 const programName = platform.locations.programFile('etcd')
 
-/** The newest minor version of etcd that every computer with data has. */
+/** The newest minor version of etcd that is available on every computer that stores data. */
 export const commonEtcd = (roster: Roster): string | undefined =>
   dataKeepersIn(roster)
     .flatMap(id => entryOf(roster, id).etcd ?? [])
@@ -23,8 +23,9 @@ export const commonEtcd = (roster: Roster): string | undefined =>
 const laterOf = (one: string, other = one) => (isAtLeast(one, other) ? one : other)
 
 /**
- * The etcd programs of the node agent in `folder`. A newer one that ran alone would raise the data for good, and the
- * other computers could not join. So each minor version is kept there, and outlasts the update that replaces it.
+ * Manages the etcd binaries of the node agent in `folder`. Running a newer version alone would upgrade the data
+ * irreversibly, and the other computers could then not join. A copy of each minor version is therefore kept in the
+ * folder, where it survives updates.
  */
 export function programsIn(
   folder: string,
@@ -42,17 +43,17 @@ export function programsIn(
     await keep(binary, keptFor(binary.version))
     return binary
   }
-  /** The one that this computer would run alone. */
+  /** The binary that this computer would use on its own. */
   const own = () => obtain({ data: folder })
-  /** @throws LocalClusterFailure if this computer lacks that version, and cannot fetch it */
+  /** @throws LocalClusterFailure if this computer does not have that version and cannot download it */
   const ofMinor = async (minor: string) => (await kept(minor)) ?? obtain({ minor })
 
   return {
     own,
     ofMinor,
     /**
-     * The one for this computer's node: the version that all computers have, unless the data is newer.
-     * @param announce records this computer's minor version, and returns the roll with it
+     * The binary for this computer's node, which is the version that all computers have unless the data is newer.
+     * @param announce records this computer's minor version, and returns the updated roster
      * @throws LocalClusterFailure
      */
     async forNode(roster: Roster, announce: (minor: string) => Roster): Promise<EtcdBinary> {
@@ -62,7 +63,7 @@ export function programsIn(
       const common = commonEtcd(announce(data ? minor : laterOf(minor, commonEtcd(roster))))
       const wanted = laterOf(common ?? minor, data)
       if (wanted === minor) return binary
-      // If this node has never run the wanted version, its own has written its data.
+      // If this node has never run the wanted version, its data was written by this computer's own version.
       return data ? ((await kept(wanted)) ?? binary) : ofMinor(wanted)
     },
   }

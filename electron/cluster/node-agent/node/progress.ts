@@ -3,10 +3,10 @@ import { silenceMs } from '../network/link'
 
 const earlierMs = 2_000
 
-/** How far a running node has come, from the statuses that it gave. */
+/** Tracks a running node's progress from the statuses that it reports. */
 export class Progress {
   term = 0
-  /** etcd reports an index before it writes it. So an index is surely on the disk only once a later one was reported. */
+  /** etcd reports an index before writing it, so an index is only known to be on disk once a later one has been reported. */
   onDisk = 0
   #leads = false
   #readings: { index: number; at: number }[] = []
@@ -31,7 +31,7 @@ export class Progress {
     return this.#readings[0]?.index ?? 0
   }
 
-  /** One late answer of a busy computer changes nothing. */
+  /** A single late response from a busy computer is ignored. */
   get answers(): boolean {
     return this.#readings.some(({ at }) => performance.now() - at < silenceMs)
   }

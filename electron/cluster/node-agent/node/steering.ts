@@ -7,17 +7,21 @@ import { nameIn } from '../rules/view'
 import type { OwnNode } from './own-node'
 
 /**
- * Changes the members while this computer's node leads.
- * @returns a function that takes one step. It throws if etcd refuses, as it does for some seconds after each change.
+ * Changes the membership while this computer's node is the leader.
+ * @returns a function that performs one step. It throws if etcd rejects the step, as it does for a few seconds after each
+ * change.
  */
 export function steering({ identity, memory, sight, log }: NodeAgentDependencies, node: OwnNode): () => Promise<void> {
-  /** The leadership in which the roll was last compared with etcd. An earlier leader may have died in a step. */
+  /**
+   * The leadership term in which the roster was last compared with etcd. An earlier leader may have died in the middle of
+   * a step.
+   */
   let comparedIn: string | undefined
 
   async function publish(connection: Connection): Promise<void> {
     const { roll: roster } = memory.now
     const members = await connection.care.members({ agreed: true })
-    // This write puts the commit of the last change on the disks. Only then may a removed node learn of it.
+    // This write flushes the commit of the last change to disk. A removed node must not learn of its removal before then.
     await connection.confirm()
     const [status] = await connection.members()
     const isStillLeading =

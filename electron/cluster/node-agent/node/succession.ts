@@ -19,11 +19,11 @@ import { moveIn, nodeFolder } from './node-folders'
 import { nodeAt } from './node-process'
 import type { OwnNode } from './own-node'
 
-/** Voters that are a majority get this long to elect a leader before anybody may take over. */
+/** How long a majority of voters gets to elect a leader before a failover is allowed. */
 const electsWithinMs = 15_000
 const leadsWithinMs = 120_000
 
-/** `owed` is for the till, which records it in the new cluster. `seen` is the highest revision that the till knows. */
+/** `owed` is passed to the till, which records it in the new cluster. `seen` is the highest revision that the till has seen. */
 export interface SuccessionTrigger {
   owed: unknown
   seen?: number | undefined
@@ -31,7 +31,7 @@ export interface SuccessionTrigger {
 
 export type Succession = ReturnType<typeof succession>
 
-/** Begins the venue's next generation on this computer. Until the roll is on the disk, nothing has changed. */
+/** Starts the venue's next generation on this computer. Nothing takes effect until the roster is written to disk. */
 export function succession(parts: NodeAgentDependencies & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
   const { identity, memory, folder, sight, log } = parts
   const draft = join(folder, 'next')
@@ -60,7 +60,7 @@ export function succession(parts: NodeAgentDependencies & { etcd(): Promise<Etcd
     return !anyLeaderIn(seen) && able.length >= majorityIn(seen.roll)
   }
 
-  /** Makes a cluster of one from a snapshot. @returns the step that makes it the venue's */
+  /** Creates a single-node cluster from a snapshot. @returns the step that makes it the venue's cluster */
   async function prepare(snapshot: string, { seen, owed }: SuccessionTrigger, wish?: Generation['wish']) {
     const binary = await parts.etcd()
     const token = randomUUID()
@@ -94,7 +94,7 @@ export function succession(parts: NodeAgentDependencies & { etcd(): Promise<Etcd
       await within(leadsWithinMs, isOver)
       const leader = anyLeaderIn(sight())
       if (!leader) throw new Error(node.report()?.problem ?? 'The node does not start.')
-      // Somebody else has taken over at the same time, and was later.
+      // Another computer failed over concurrently, and won because its failover was later.
       if (leader !== identity.id) throw refused('sells', nameIn(memory.now.roll, leader))
     } finally {
       isReplacing = false
@@ -109,7 +109,8 @@ export function succession(parts: NodeAgentDependencies & { etcd(): Promise<Etcd
 
     takeOver: (occasion: SuccessionTrigger) =>
       alone(async () => {
-        // A node agent that has just started has heard nobody yet, and a leader that has just died is not yet missed.
+        // A node agent that has just started has not heard from the others yet, and a leader that has just died has not
+        // timed out yet.
         await pause(Math.max(0, silenceMs - performance.now()))
         await within(2 * silenceMs, () => heirIn(sight()) === identity.id)
         await within(electsWithinMs, () => !mayElect())
@@ -134,7 +135,7 @@ export function succession(parts: NodeAgentDependencies & { etcd(): Promise<Etcd
         })
       }),
 
-    /** A venue with three votes gets them back as soon as three computers are on. */
+    /** A venue that had three voters returns to three as soon as three computers are running. */
     restore: ({ path, ...occasion }: SuccessionTrigger & { path: string }) =>
       alone(async () => {
         const begin = await prepare(path, occasion, memory.now.roll.generation.wish)

@@ -1,29 +1,30 @@
 import { idsIn, type RosterMember, memberOf, votersIn } from './roster'
 import { isRunning, type Sight } from './word'
 
-/** A take-over while the computer was off is unlikely within these times. */
+/** If the computer was off for less than these times, a failover is unlikely to have happened. */
 export const trustedForMs = { afterCrash: 60_000, afterCleanEnd: 7 * 86_400_000 }
 
-/** When a computer's node last ran, and whether it was then ended in order. */
+/** When a computer's node last ran, and whether it was shut down cleanly. */
 export interface LastRun {
   at: number
   isClean: boolean
 }
 
 /**
- * Whether a node has everything that it ever confirmed. One that has not would vote for a leader that lacks sales.
- * @param index where its log ends; undefined without a log of this member
+ * Whether a node still has every entry that it ever acknowledged. Otherwise it could vote for a leader that is missing
+ * sales.
+ * @param index the end of its log, or undefined if there is no log for this member
  */
 export function isWhole({ reached }: Sight, { memberId, votes }: RosterMember, index: number | undefined): boolean {
   const noted = reached[memberId] ?? 0
   return index === undefined ? !votes && noted === 0 : index >= noted
 }
 
-/** The computers with a node that do not answer. Somebody may have taken over at one of them. */
+/** The computers that have a node but are not responding. A failover may have happened on one of them. */
 export const silentMembers = ({ roll: roster, words }: Sight): string[] =>
   idsIn(roster).filter(id => memberOf(roster, id) && !words.has(id))
 
-/** Whether this computer's whole node starts without a person's word. */
+/** Whether this computer's intact node may start without the user's confirmation. */
 export function startsUnasked(sight: Sight, last: LastRun | undefined, now: number): boolean {
   const voters = votersIn(sight.roll)
   if (!voters.includes(sight.me) || silentMembers(sight).length === 0) return true

@@ -1,15 +1,15 @@
 import { dataKeepersIn, membersIn, votersIn } from './roster'
 import { isServing, nodeOf, type Sight } from './word'
 
-/** One change of the members. `wait`: a change is due, and this computer's node is not ready for it. */
+/** One membership change. `wait` means that a change is due, but this computer's node is not ready for it. */
 export interface MembershipAction {
   is: 'add' | 'promote' | 'remove' | 'hand-over' | 'wait'
   computer: string
 }
 
 /**
- * The next step from the members that etcd has to those that the venue wishes. The leader never removes itself, and etcd
- * allows one copy at a time.
+ * The next step from etcd's current membership towards the desired one. The leader never removes itself, and etcd allows
+ * only one learner at a time.
  */
 export function nextStep(sight: Sight, leader: string): MembershipAction | undefined {
   const { roll: roster } = sight
@@ -21,7 +21,7 @@ export function nextStep(sight: Sight, leader: string): MembershipAction | undef
     computer,
   })
 
-  // A dead voter goes before its successor comes: a fourth member would raise the majority.
+  // Remove a dead voter before adding its replacement, because a fourth member would raise the quorum size.
   const gone = membersIn(roster).find(
     ({ computer }) =>
       computer !== leader && (roster.struck.includes(computer) || nodeOf(sight, computer)?.state === 'lost'),
@@ -46,14 +46,14 @@ export function nextStep(sight: Sight, leader: string): MembershipAction | undef
   return wanted.copy && !copy ? { is: 'add', computer: wanted.copy } : undefined
 }
 
-/** A member stays one while its computer is off. Only a computer that is on gets a node or a vote. */
+/** A member keeps its membership while its computer is off, but only a running computer is given a node or a vote. */
 function wantedIn({ roll: roster, words }: Sight, leader: string, copy: string | undefined) {
   const { votes, main } = roster.generation.wish
   const keepers = dataKeepersIn(roster)
   const voting = votersIn(roster).filter(id => keepers.includes(id))
   const copyFirst = [...keepers.filter(id => id === copy), ...keepers.filter(id => id !== copy)]
   const able = [...new Set([...voting, ...copyFirst.filter(id => words.has(id))])]
-  // Two votes are worse than one, so a venue leaves one vote only when it can reach three.
+  // Two voters are worse than one, so a venue only moves on from one voter when it can get to three.
   if (votes === 3 && (able.length >= 3 || voting.length > 1)) return { voters: able.slice(0, 3) }
   const one = able.includes(main) && words.has(main) ? main : leader
   return { voters: [one], copy: copyFirst.find(id => id !== one && (id === copy || words.has(id))) }

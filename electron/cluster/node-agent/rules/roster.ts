@@ -2,10 +2,10 @@ import { z } from 'zod'
 
 const port = z.number().int().min(1).max(65_535)
 
-/** Of two editions of one fact, the higher counts. */
+/** If there are two editions of a value, the higher one wins. */
 const edited = z.looseObject({ edition: z.number().int() })
 
-/** What a computer says about itself. */
+/** The details that a computer publishes about itself. */
 const entry = edited.extend({
   host: z.string(),
   till: z.string().optional(),
@@ -13,7 +13,7 @@ const entry = edited.extend({
   version: z.string().optional(),
   /** The minor version of the newest etcd that it has. */
   etcd: z.string().optional(),
-  /** It keeps these for life. Only `door` is open to the network. */
+  /** These ports never change. Only `door` is open to the network. */
   ports: z.object({ door: port, client: port, peer: port }),
   /** How many computers had joined before it. */
   rank: z.number().int(),
@@ -24,38 +24,38 @@ const member = z.looseObject({
   computer: z.string(),
   memberId: z.string().regex(/^[\da-f]+$/),
   votes: z.boolean(),
-  /** The log's index when it was added. A node that has come this far has the venue's data. */
+  /** The log index at which the member was added. A node that has reached this index has the venue's data. */
   since: z.number(),
 })
 export type RosterMember = z.infer<typeof member>
 
-/** One cluster of the venue. A take-over or a restore begins the next. */
+/** One incarnation of the venue's cluster. A failover or a restore starts the next. */
 const generation = z.looseObject({
   number: z.number().int(),
   at: z.string(),
   token: z.uuid(),
-  /** What people have chosen. `main` counts only with one vote. */
+  /** The configuration that the admins have chosen. `main` only applies when there is one voter. */
   wish: edited.extend({ votes: z.literal([1, 3]), main: z.string(), isChosen: z.boolean() }),
-  /** What etcd has agreed on. The edition is the log's index. */
+  /** The membership that etcd has committed. The edition is the log index. */
   members: edited.extend({ list: z.array(member) }),
 })
 export type Generation = z.infer<typeof generation>
 
-/** The computers of a venue, by the fingerprints of their keys. Each has the roll on disk, and tells it to the others. */
+/** A venue's computers, by key fingerprint. Each computer stores the roster on disk and shares it with the others. */
 export const roster = z.looseObject({
   houseId: z.string(),
   namespace: z.string(),
-  /** False while all were invited on loopback: then nothing listens to the network, or broadcasts. */
+  /** False as long as all computers were invited over loopback. In that case nothing listens or broadcasts on the network. */
   isOnNetwork: z.boolean(),
   computers: z.record(z.string(), entry),
   keepsData: z.record(z.string(), edited.extend({ is: z.boolean() })),
-  /** Those that were shut out, for good. */
+  /** The computers whose access has been permanently revoked. */
   struck: z.array(z.string()),
   generation,
 })
 export type Roster = z.infer<typeof roster>
 
-/** All computers end up with the same roll, in whatever order they hear each other. */
+/** All computers converge on the same roster, regardless of the order in which they receive updates. */
 export const merged = (local: Roster, heard: Roster): Roster => ({
   ...heard,
   ...local,
@@ -107,7 +107,7 @@ export const votersIn = (roster: Roster): string[] =>
 
 export const majorityIn = (roster: Roster): number => Math.floor(votersIn(roster).length / 2) + 1
 
-/** Nothing ever leaves the roll, so every id that it names has an entry. */
+/** Entries are never removed from the roster, so every id that it mentions has one. */
 export function entryOf({ computers }: Roster, id: string): RosterEntry {
   const found = computers[id]
   if (!found) throw new Error(`The roster has no computer ${id}.`)
@@ -124,7 +124,7 @@ export const withKeepsData = (roster: Roster, id: string, is: boolean): Roster =
 
 export const withStruck = (roster: Roster, id: string): Roster => merged(roster, { ...roster, struck: [id] })
 
-/** The generation that begins with one computer's node. */
+/** A new generation that starts with a single computer's node. */
 export const generationOf = (
   begun: Pick<Generation, 'number' | 'at' | 'token'>,
   { computer, memberId }: Pick<RosterMember, 'computer' | 'memberId'>,

@@ -12,7 +12,7 @@ const each = <T>(make: (rank: number) => T) =>
   Object.fromEntries([...'abcd'].map((id, rank) => [id, make(rank)]))
 const member = (computer: string, votes = true) => ({ computer, memberId: computer, votes, since: 0 })
 
-/** A venue of the computers `a` to `d`, as `a` sees it. Those in `on` answer, with their node's state and index. */
+/** A venue with the computers `a` to `d`, as seen by `a`. Those in `on` respond with their node's state and index. */
 function sight(
   voters: string,
   copy: string,
@@ -57,12 +57,12 @@ it('keeps a computer awake only while it holds the data of other computers', () 
 })
 
 describe('the leader', () => {
-  it('hands the leadership on instead of removing itself', () => {
+  it('transfers leadership instead of removing itself', () => {
     const seen = sight('abc', '', { a: ['leads'], b: ['follows'], c: ['follows'] }, 1, 'b')
     expect(nextStep(seen, 'a')).toEqual({ is: 'hand-over', computer: 'b' })
   })
 
-  it('leaves a voter its vote while it is off, and removes a replaced one before it adds the next', () => {
+  it('keeps a voter that is switched off, and removes a replaced one before adding its successor', () => {
     const seen = sight('abc', '', { a: ['leads'], b: ['follows'], d: ['stopped'] })
     expect(nextStep(seen, 'a')).toBeUndefined()
     expect(nextStep({ ...seen, roll: withStruck(seen.roll, 'c') }, 'a')).toEqual({
@@ -71,7 +71,7 @@ describe('the leader', () => {
     })
   })
 
-  it('gives a second vote only when a third computer is on, and the copy has everything', () => {
+  it('adds a second voter only when a third computer is on and the standby has caught up', () => {
     const stepOf = (on: Parameters<typeof sight>[2]) => nextStep(sight('a', 'b', on), 'a')?.is
     expect(stepOf({ a: ['leads'], b: ['follows'] })).toBeUndefined()
     expect(stepOf({ a: ['leads'], b: ['copying'], c: ['stopped'] })).toBe('wait')
@@ -79,7 +79,7 @@ describe('the leader', () => {
   })
 })
 
-describe('a main computer that starts alone', () => {
+describe('a primary that starts alone', () => {
   const alone = sight('a', 'b', { a: ['stopped'] })
 
   it.each([
@@ -88,7 +88,7 @@ describe('a main computer that starts alone', () => {
     [6 * 1_440, true, true],
     [8 * 1_440, true, false],
     [-5, true, false],
-  ])('%d minutes after its end (clean: %s) starts unasked: %s', (minutes, isClean, expected) => {
+  ])('%d minutes after stopping (clean: %s) starts without a prompt: %s', (minutes, isClean, expected) => {
     expect(startsUnasked(alone, { at: 0, isClean }, minutes * 60_000)).toBe(expected)
   })
 
@@ -101,12 +101,12 @@ describe('a main computer that starts alone', () => {
   })
 })
 
-it('offers a take-over where the log goes furthest, and only while nobody leads', () => {
+it('offers a failover on the computer with the most up-to-date log, and only while there is no leader', () => {
   expect(heirIn(sight('abc', '', { a: ['waiting', 5], b: ['asking', 7] }))).toBe('b')
   expect(heirIn(sight('abc', '', { a: ['follows', 5], b: ['leads', 7] }))).toBeUndefined()
 })
 
-it('lets the higher generation win, and of two equal ones the later, whoever hears first', () => {
+it('prefers the higher generation, or the later of two equal ones, regardless of merge order', () => {
   const { roll: roster } = sight('a', 'b', {})
   const begun = (number: number, at: string) => ({
     ...roster,

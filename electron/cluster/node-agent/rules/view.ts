@@ -6,12 +6,12 @@ import { nextStep } from './next-step'
 import { dataKeepersIn, entryOf, idsIn, majorityIn, memberOf, type Roster, votersIn } from './roster'
 import { isServing, leaderIn, nodeOf, type Sight } from './word'
 
-/** Where and when this computer last heard another. */
+/** The address and time at which this computer last heard from each of the others. */
 export type LastHeard = Record<string, { address: string; at?: string | undefined }>
 
 export const nameIn = (roster: Roster, id: string): string => computerName(entryOf(roster, id))
 
-/** @param ownStop what keeps this computer from selling, whatever the others do */
+/** @param ownStop the reason why this computer cannot sell, regardless of the others */
 export function topologyIn(sight: Sight, lastHeard: LastHeard, ownStop?: Stop): Topology {
   const { roll: roster } = sight
   const { votes, isChosen } = roster.generation.wish

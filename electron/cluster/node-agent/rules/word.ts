@@ -5,9 +5,9 @@ import { memberOf, type Roster, roster } from './roster'
 const nodeReport = z.looseObject({
   memberId: z.string(),
   state: nodeState.catch('stopped'),
-  /** How far its log goes; 0 without one. */
+  /** The last index in its log, or 0 if it has no log. */
   index: z.number(),
-  /** The same two seconds ago. Reports are of different ages, so the others' are compared with this. */
+  /** The index two seconds ago. Reports vary in age, so the other nodes' indexes are compared with this one. */
   earlierIndex: z.number(),
   term: z.number(),
   /** When it last had a leader. */
@@ -17,33 +17,33 @@ const nodeReport = z.looseObject({
 })
 export type NodeReport = z.infer<typeof nodeReport>
 
-/** By member id: an index that the node is known to have had on its disk. */
+/** The index that each node is known to have had on disk, by member id. */
 export const reached = z.record(z.string(), z.number())
 export type ReachedPosition = z.infer<typeof reached>
 
-/** What a computer tells the others twice a second. */
+/** The status that a computer sends to the others twice a second. */
 export const word = z.looseObject({
   roll: roster,
   reached,
   node: nodeReport.optional(),
   /** The addresses of the computers that it has a link to. */
   reaches: z.record(z.string(), z.string()),
-  /** The computer whose node it has heard to lead. */
+  /** The computer whose node it has seen to be the leader. */
   leader: z.string().optional(),
 })
 export type AgentReport = z.infer<typeof word>
 export type NodeObservation = Pick<AgentReport, 'node' | 'reaches' | 'leader'>
 
-/** What one computer knows now. Every rule decides on this alone. */
+/** One computer's current view of the venue. It is the only input to the rules. */
 export interface Sight {
   me: string
   roll: Roster
   reached: ReachedPosition
-  /** The last word of each computer that answers, and this one's own. */
+  /** The latest status from each responding computer, including this one. */
   words: ReadonlyMap<string, NodeObservation>
 }
 
-/** A report about a node that the computer had earlier counts as none. */
+/** A report about one of the computer's earlier nodes is ignored. */
 export function nodeOf({ roll: roster, words }: Sight, id: string): NodeReport | undefined {
   const node = words.get(id)?.node
   return node?.memberId === memberOf(roster, id)?.memberId ? node : undefined
@@ -55,7 +55,7 @@ export const isServing = (sight: Sight, id: string): boolean =>
 export const isRunning = (sight: Sight, id: string): boolean =>
   isServing(sight, id) || nodeOf(sight, id)?.state === 'waiting'
 
-/** A leader whose disk hangs does not learn that it was replaced, so the highest term counts. */
+/** A leader with a hung disk never finds out that it has been replaced, so the highest term wins. */
 export function leaderIn(sight: Sight): string | undefined {
   const termOf = (id: string) => nodeOf(sight, id)?.term ?? 0
   const leading = [...sight.words.keys()].filter(id => nodeOf(sight, id)?.state === 'leads')

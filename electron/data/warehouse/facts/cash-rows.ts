@@ -11,7 +11,7 @@ import type { AuditedAction } from '../../keyspace'
 import type { CountRow, IssuedGiftRow, MovementRow, PayoutRow } from '../schema/books'
 import type { MomentOf } from './occasions'
 
-/** The account at a movement's end that names no shift. A float and takings lie in a tray that is between shifts. */
+/** The account for the side of a cash movement that has no shift. Floats and takings sit in a tray that is between shifts. */
 const beyondShifts: Record<MovementKind, Account> = {
   float: 'cash',
   takings: 'cash',
@@ -45,7 +45,7 @@ export function movementRow(movement: Movement, key: string): MovementRow {
   }
 }
 
-/** A settlement that is paid by transfer. One in cash has a movement instead. */
+/** A settlement paid by bank transfer. A cash settlement has a cash movement instead. */
 export function payoutRows(settlement: Settlement, momentOf: MomentOf, key: string): PayoutRow[] {
   const { paidBy, at, currency, dueMinor } = settlement
   if (paidBy !== 'transfer') return []
@@ -53,16 +53,16 @@ export function payoutRows(settlement: Settlement, momentOf: MomentOf, key: stri
   return [{ settlement_key: key, paper: markOfPaper(settlement), day, currency, amount_minor: dueMinor }]
 }
 
-/** Whom a settlement is with. Where its performances name no promoter, their own names stand in. */
+/** The payee of a settlement. Falls back to the performances' names if they have no promoter. */
 export function payeeRow(settlement: Settlement, key: string) {
   const names = new Set(settlement.lines.map(({ presenter, event }) => presenter || event))
   return { settlement_key: key, paper: markOfPaper(settlement), payee: [...names].join(', ') }
 }
 
-/** What the count of a closed shift found. The safe's shift lasts for days, so its count stands on the last one. */
+/** The cash count of a closed shift. The safe's shift lasts for days, so its count is dated on the last day. */
 export function countRows({ z, shift, report, at }: Closing, momentOf: MomentOf, key: string): CountRow[] {
   const counted = shift.counts.at(-1)?.cash ?? {}
-  // A count may find a currency in which the shift did nothing.
+  // A count may include a currency that the shift never used.
   const currencies = new Set([...report.sections.map(({ currency }) => currency), ...Object.keys(counted)])
   return [...currencies].map(currency => {
     const moved = report.sections.find(section => section.currency === currency)?.movements ?? []
@@ -78,7 +78,7 @@ export function countRows({ z, shift, report, at }: Closing, momentOf: MomentOf,
   })
 }
 
-/** A gift card that a manager issued or cancelled. Only the audit trail knows when that was. */
+/** A gift card that a manager issued or cancelled. Only the audit trail records when that happened. */
 export function issuedGiftRows(record: AuditedAction, momentOf: MomentOf, key: string): IssuedGiftRow[] {
   const issued = detailOf(record, 'gift-issued')
   const { amountMinor, currency } = issued ?? detailOf(record, 'gift-cancelled') ?? {}

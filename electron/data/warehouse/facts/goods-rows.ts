@@ -5,7 +5,7 @@ import { debtsOf } from '#shared/orders/ticket-flows'
 import type { DepositRow, GoodsRow } from '../schema/books'
 import { countedStepOf, type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 
-/** The articles and gift cards that an order sold or took back. */
+/** The merchandise and gift cards that an order sold or refunded. */
 export const soldGoodsRows = (order: Order, momentOf: MomentOf): GoodsRow[] =>
   goodsFlowsOf(order).map(({ line, quantity, paidMinor, taxMinor, ...done }) => ({
     ...occasionOf(order, done, momentOf),
@@ -17,7 +17,7 @@ export const soldGoodsRows = (order: Order, momentOf: MomentOf): GoodsRow[] =>
     paid_minor: paidMinor,
   }))
 
-/** What became of an order's deposits, and of the money that was due back for its goods. */
+/** The movements of an order's deposits, and of the refunds due for its goods. */
 export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
   [...depositFlowsOf(order), ...debtsForGoods(order)].map(({ heldMinor, dueMinor, ...done }) => ({
     ...occasionOf(order, done, momentOf),
@@ -26,7 +26,7 @@ export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
     cancelled_event: order.goods ? undefined : cancelledEventOf(order),
   }))
 
-/** The performance whose cancellation has released a reservation, or a part of it. */
+/** The performance whose cancellation released all or part of a reservation. */
 const cancelledEventOf = ({ steps = [], lines, cancelled = [] }: Order): string | undefined =>
   (steps.some(({ action }) => action === 'reservation-cancelled') ? lines : cancelled)[0]?.eventId
 
@@ -45,7 +45,7 @@ function occasionOf(
   momentOf: MomentOf,
 ) {
   const step = countedStepOf(order, done.operationId)
-  // What the earlier system took belongs to no shift, not even to that which takes the rest.
+  // Money taken in the previous system belongs to no shift, not even the one that takes the balance.
   const shift = done.method === 'before' ? undefined : shiftOf(order, stepOf(order, done.operationId))
   const { at, ...when } = momentIn(shift, done.at, momentOf)
   const who = { terminal_id: tillOf(order, step), seller: sellerOf(order, step) }

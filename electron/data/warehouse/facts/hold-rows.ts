@@ -2,7 +2,7 @@ import type { VenueMoment } from '#shared/base/business-day'
 import type { StoredBasket } from '../../keyspace'
 import type { HoldRow } from '../schema/tables'
 
-/** What a basket holds, one row for each event and ticket type. */
+/** A basket's contents, with one row for each event and ticket type. */
 export function holdRows(
   basket: StoredBasket,
   momentOf: (at: number) => VenueMoment,

@@ -3,7 +3,7 @@ import { lastDayOf } from '#shared/reports/months'
 import type { ClosedMonth } from '../../keyspace'
 import { closedLines, closedMonths } from '../schema/books'
 
-/** A closed month, and its lines as they were then. */
+/** A closed month, with its lines as they were at closing. */
 export function monthRows({ month, at, by, books }: ClosedMonth) {
   const lines = books.flatMap(({ report, currency, rows }) =>
     rows.map(([day, account, rate, amount, what, detail, tax, corrects]) => ({

@@ -6,29 +6,32 @@ import type { Order, OrderStep } from '#shared/orders/order'
 
 export type MomentOf = (at: number) => VenueMoment
 
-/** When something happened. What was done in a shift belongs to that shift's business day, whatever the clock said. */
+/** When something happened. Anything done during a shift belongs to that shift's business day, regardless of the clock time. */
 export function momentIn(shift: ShiftMark | undefined, at: string, momentOf: MomentOf): VenueMoment {
   const moment = momentOf(Date.parse(at))
   return shift ? onDay(moment, shift.day) : moment
 }
 
-/** The step that did something to the order; undefined for the sale itself, which its seller made. */
+/** The step that changed the order, or undefined for the original sale, which was made by its seller. */
 export function stepOf({ steps }: Order, operationId: string | undefined): OrderStep | undefined {
   return operationId === undefined ? undefined : steps?.find(step => step.operationId === operationId)
 }
 
-/** The step under whose seller and till a change of sales counts. A cancellation undoes the sale where it was made. */
+/** The step whose seller and till a change in sales is attributed to. A cancellation is attributed to the original sale. */
 export const countedStepOf = (order: Order, operationId: string | undefined) =>
   operationId && isCancellingStep(order, operationId) ? undefined : stepOf(order, operationId)
 
-/** The shift of a step. Without a step, that of the sale: a reservation is sold in the shift that collects it. */
+/**
+ * The shift of a step, or of the sale if no step is given. A reservation counts as sold in the shift in which it is
+ * collected.
+ */
 export const shiftOf = (order: Order, step?: OrderStep): ShiftMark | undefined =>
   (step ?? order.steps?.findLast(({ action }) => isAction(action, 'sale')) ?? order).shift
 
 export const tillOf = (order: Order, step?: OrderStep) =>
   step?.terminalId ?? order.settledBy ?? order.terminalId
 
-/** A void undoes its seller's sale, whoever pressed the key. */
+/** A void is attributed to the original seller, regardless of who performed it. */
 export const sellerOf = (order: Order, step: OrderStep | undefined) =>
   step && order.status !== 'void' ? step.by : order.seller
 

@@ -49,13 +49,13 @@ export type OrderFacts = { [Own in OrderTableName]: RowOf<(typeof orderTables)[O
 
 const names = Object.keys(orderTables) as OrderTableName[]
 
-/** Each of those tables with its rows of an order. */
+/** Pairs each of those tables with the order's rows for it. */
 export const rowsByTable = (facts: OrderFacts) => names.map(name => [orderTables[name], facts[name]] as const)
 
 /**
- * Everything the warehouse keeps of an order as it stands. Made anew whenever the order changes. A rebuild makes
- * millions of these rows: they are written out field by field, since putting them together from parts takes ten times
- * as long.
+ * Everything that the warehouse stores for an order's current state, recomputed whenever the order changes. A rebuild
+ * creates millions of these rows, so they are written out field by field. Assembling them from parts takes ten times as
+ * long.
  */
 export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
   const isRevenue = countsAsRevenue(order)
@@ -111,7 +111,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderF
   }
 }
 
-/** A ticket that leaves is no longer owed at all, even if the venue keeps some of its price. */
+/** A ticket that leaves the order is no longer a liability at all, even if the venue keeps part of its price. */
 function ticketRows(order: Order, momentOf: MomentOf): TicketFactRow[] {
   const owed = new Map<TicketLine, number>()
   const isBefore = order.payments[0]?.method === 'before' && !order.payments[0].isDeposit
@@ -135,7 +135,7 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
     operationId,
     owedIn = operationId,
   } = movement
-  // A debt ends under the seller and the till that it began under, whoever pays it.
+  // A debt is cleared under the seller and till that it was recorded under, regardless of who pays it.
   const step = countedStepOf(order, owedIn)
   const when = momentIn(shiftOf(order, stepOf(order, operationId)), at, momentOf)
   const listedMinor = line.repriced?.listedMinor ?? line.priceMinor
@@ -164,7 +164,7 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
       (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),
     listed_minor: quantity === 0 ? 0 : quantity * listedMinor,
     face_minor: listedMinor,
-    // A discount leaves with its ticket.
+    // A ticket's discount is reversed along with the ticket.
     price_minor: worth.priceMinor - hadDiscountMinor,
     discount_minor: worth.discountMinor - hadDiscountMinor,
     fee_minor: worth.feeMinor,

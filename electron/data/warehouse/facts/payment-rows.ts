@@ -5,7 +5,7 @@ import { payingStep } from '#shared/orders/ticket-flows'
 import type { PaymentRow } from '../schema/tables'
 import { causeOf, type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './occasions'
 
-/** The money that was taken for an order, deposits included, and the money that went back. */
+/** The payments taken for an order, including deposits, and the refunds. */
 export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
   const taken = order.payments.filter(payment => payment.amountMinor > 0 && isForOrder(order, payment))
   const returned = order.refunds.filter(({ status, amountMinor }) => status !== 'due' && amountMinor > 0)
@@ -26,7 +26,7 @@ export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
   ]
 }
 
-/** The card payments that have bought nothing, and their paying back. */
+/** Card payments that did not result in a sale, and their refunds. */
 export function strayChargeRows(order: Order, momentOf: MomentOf): PaymentRow[] {
   return order.payments.flatMap(payment => {
     if (payment.status === 'pending' || payment.status === 'declined' || isForOrder(order, payment)) return []

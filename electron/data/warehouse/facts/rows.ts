@@ -32,19 +32,19 @@ import { zoneRows } from './zone-rows'
 /** One key's rows in the warehouse, in one table or several. */
 type RowsByTable = readonly (readonly [table: AnyTable, rows: readonly object[]])[]
 
-/** How a kind of key becomes rows. */
+/** How a kind of key is converted to rows. */
 export interface FactSource {
   kind: Aggregate
   /** The tables in which the kind can have rows. */
   tables: readonly AnyTable[]
-  /** Whether a stored text certainly has no rows. Most claims are sales, which the orders already cover. */
+  /** Whether a stored text definitely produces no rows. Most claims are sales, which the orders already cover. */
   isSilent?(text: string): boolean
   /**
-   * Parses a value in this build's format without validation: it was validated when written, and validating a million
-   * orders again would take most of a rebuild. Returns undefined for any other text.
+   * Parses a value in this build's format without validating it. It was validated when written, and revalidating a
+   * million orders would dominate the rebuild time. Returns undefined for any other text.
    */
   readWhole?(text: string): unknown
-  /** @param key the parts of the etcd key, which its rows have in the key column of these tables */
+  /** @param key the parts of the etcd key, which are stored in the key column of these tables */
   rows(value: unknown, momentOf: (at: number) => VenueMoment, key: string): RowsByTable
 }
 
@@ -226,7 +226,7 @@ const all: readonly FactSource[] = [
   },
 ]
 
-/** The kinds of keys that the warehouse keeps something of, by their name. */
+/** The kinds of key that the warehouse stores rows for, by name. */
 export const tellings: ReadonlyMap<string, FactSource> = new Map(
   all.map(telling => [telling.kind.name, telling]),
 )

@@ -42,7 +42,7 @@ interface TestSale {
   cardShare?: number
 }
 
-/** An order as the engine makes one, paid in cash and by card. */
+/** An order as the engine creates it, paid in cash and by card. */
 function soldOrder({ lines, discountMinor = 0, feeMinor = 0, cardShare = 0 }: TestSale): Order {
   const discounts = discountMinor > 0 ? [{ name: 'Friends', amountMinor: discountMinor }] : []
   const charges = {
@@ -139,12 +139,12 @@ interface GeneratedSale {
 
 interface GeneratedStep {
   what: 'refund' | 'exchange' | 'cancel' | 'void'
-  /** A fraction of the remaining tickets, and of their worth. */
+  /** A fraction of the remaining tickets, and of their value. */
   share: number
   to: number[]
 }
 
-/** A full discount. The first exchange spreads it over both tickets, and the second gives money back. */
+/** A full discount. The first exchange spreads it over both tickets, and the second results in a refund. */
 const discountSpreadAnew: [GeneratedSale, GeneratedStep[]] = [
   { prices: [0, 2], off: 1, feeMinor: 0, cardShare: 0 },
   [
@@ -157,7 +157,7 @@ const momentOf = (at: number) => ({ at, day: Math.floor(at / 86_400_000), weekda
 const paidMinor = (order: Order) => sum(flowsOf(order).map(({ worth }) => worth.paidMinor))
 
 describe('the movements of an order', () => {
-  it('say what each ticket cost after discounts, with its fee and the tax in it', () => {
+  it('give each ticket’s cost after discounts, with its fee and included tax', () => {
     const lines = [line(1, 30_00), line(2, 10_00), line(3, 0)]
     const [first, second, free] = flowsOf(soldOrder({ lines, discountMinor: 4_00, feeMinor: 1_00 }))
     expect(first?.worth).toEqual({
@@ -171,7 +171,7 @@ describe('the movements of an order', () => {
     expect(free?.worth.paidMinor).toBe(0)
   })
 
-  it('count a refund on its own day, and the fee that stays with the venue to the sale', async () => {
+  it('count a refund on its own day, and leave the retained fee with the sale', async () => {
     const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)], feeMinor: 1_50 })
     const refunded = await refund(order, 4, order.lines.slice(0, 1))
     expect(
@@ -183,7 +183,7 @@ describe('the movements of an order', () => {
     ])
   })
 
-  it('find what was sold before an exchange, and what the other tickets cost', async () => {
+  it('show what was sold before an exchange, and what the new tickets cost', async () => {
     const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)] })
     const first = await exchange(order, 2, order.lines.slice(0, 1), [line(9, 35_00)])
     const twice = await exchange(first, 3, first.lines.slice(-1), [line(1, 5_00)])
@@ -204,7 +204,7 @@ describe('the movements of an order', () => {
     ])
   })
 
-  it('take the tickets of a cancelled event back at once, and the money on the day it is paid', async () => {
+  it('reverse a cancelled event’s tickets immediately, and the money on the day it is refunded', async () => {
     const order = soldOrder({ lines: [line(1, 20_00)] })
     const cancelled = await cancel(order, 5)
     expect(flowsOf(cancelled).at(-1)).toMatchObject({
@@ -219,13 +219,13 @@ describe('the movements of an order', () => {
     ])
   })
 
-  it('say nothing of money that was not taken: a reservation, an order at the device, one that was let go', () => {
+  it('are empty if no money was taken, as for a reservation, a pending card payment or a released order', () => {
     const order = soldOrder({ lines: [line(1, 20_00)] })
     for (const status of ['reserved', 'paying', 'released'] as const)
       expect(flowsOf({ ...order, status })).toEqual([])
   })
 
-  it('add up to what was taken less what was given back, whatever happened to the order', async () => {
+  it('add up to payments minus refunds, whatever happened to the order', async () => {
     const prices = fc.array(fc.nat(120_00), { minLength: 1, maxLength: 6 })
     const step: fc.Arbitrary<GeneratedStep> = fc.record({
       what: fc.constantFrom('refund' as const, 'exchange' as const, 'cancel' as const, 'void' as const),
@@ -262,7 +262,7 @@ describe('the movements of an order', () => {
                   : what === 'exchange'
                     ? some.length > 0 && exchange(order, day, some, taken)
                     : some.length > 0 && refund(order, day, some, share)
-            // A step that the engine refuses leaves the order as it is.
+            // A step that the engine rejects leaves the order unchanged.
             order = (await Promise.resolve(next).catch(() => undefined)) || order
           }
           const facts = factsOf(order, momentOf)

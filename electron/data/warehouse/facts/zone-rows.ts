@@ -9,7 +9,7 @@ export function zoneRows(section: Section, key: string): ZoneRow[] {
   const runs: ZoneRow[] = []
   const seats = section.rows.flatMap(row => row.seats).sort((one, other) => one.slot - other.slot)
   for (const { slot, zone, insteadOf } of seats) {
-    // A wheelchair place that stands instead of other seats does not add to the capacity.
+    // A wheelchair place that replaces other seats does not add to the capacity.
     const capacity = insteadOf ? 0 : 1
     const run = runs.at(-1)
     if (run?.zone === zone && run.last_slot + 1 === slot)

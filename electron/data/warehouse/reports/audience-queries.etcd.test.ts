@@ -12,9 +12,10 @@ import { smallVenue } from '../../../tools/testing/venue'
 import { keyspace } from '../../keyspace'
 
 /*
- * Ann has three merged records; she saw the old night twice over, and the tour, which sold in yen. Bob saw the old night;
- * he gave the revival back, and another night was cancelled. Cy saw the old night, and has booked again. Di saw only the
- * revival, and still has her ticket for the cancelled night. Eve never bought. Gus was merged, then erased.
+ * Ann has three merged records. She bought for the old night twice, and saw the tour, which was sold in yen. Bob saw the
+ * old night, returned his ticket for the revival, and had another night cancelled. Cy saw the old night, and has booked
+ * again. Di saw only the revival, and still has her ticket for the cancelled night. Eve never bought anything. Gus was
+ * merged, then erased.
  */
 
 const { floor, hall } = smallVenue
@@ -92,7 +93,7 @@ beforeAll(async () => {
 
 afterAll(() => venue[Symbol.asyncDispose]())
 
-it('adds up merged records, and counts no refund, cancelled night or erased customer', async () => {
+it('combines merged records, and excludes refunds, cancelled nights and erased customers', async () => {
   const rows = await venue.read('customers', always)
   expect(Object.fromEntries(rows.map(({ name, visits, spent }) => [name, [visits, spent]]))).toEqual({
     Ann: [2, 2 * price],
@@ -123,13 +124,13 @@ it.each<[Partial<ReportFilter>, string]>([
   expect(rows.map(({ name }) => name).join(' ')).toBe(names)
 })
 
-it('sums up the whole list, however few of it are read', async () => {
+it('totals the whole list, however few rows are read', async () => {
   const sums = (filter: Partial<ReportFilter>) => venue.read('audience', { ...always, ...filter })
   expect(await sums({ mostCustomers: 1 })).toMatchObject([{ customers: 5, once: 3, returned: 1, saidYes: 1 }])
   expect(await sums({ consent: 'post' })).toMatchObject([{ customers: 0, saidYes: 0 }])
 })
 
-it('counts first visits by production, although all have one name', async () => {
+it('counts first visits by production, even if they all have the same name', async () => {
   expect(await venue.read('first-visits', always)).toMatchObject([
     { productionId: 'tour', customers: 1, first: 0 },
     { productionId: 'revival', customers: 1, first: 1, returned: 0 },
@@ -137,6 +138,6 @@ it('counts first visits by production, although all have one name', async () => 
   ])
 })
 
-it('agrees with the second report check', async () => {
+it('agrees with the independent report check', async () => {
   expect((await checkFigures(venue.till.connection, quietLog)).differences).toEqual([])
 })

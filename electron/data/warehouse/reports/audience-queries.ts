@@ -4,8 +4,8 @@ import type { ReportName } from '#shared/reports/reports'
 import { usualName } from './run-places'
 
 /**
- * `owners` numbers the living customer behind each record, however often it was merged. A visit is a performance that has
- * begun, was not cancelled, and for which the customer has kept a ticket, in whichever currency.
+ * `owners` numbers the surviving customer for each record, however often it was merged. A visit is a performance that has
+ * started and was not cancelled, and for which the customer has kept a ticket in any currency.
  */
 const visited = `
     , owners AS MATERIALIZED (
@@ -44,10 +44,10 @@ const conditions: Record<keyof CustomerFilter, string> = {
   visit: 'first_night IN (SELECT night FROM nights SEMI JOIN chosen_events USING (event_id))',
 }
 
-/** A period that begins no later means all time. */
+/** A period that starts on or before this date means all time. */
 const allTimeFrom = '2000-01-01'
 
-/** Where a period or a production is chosen, only those who have such tickets are listed. Otherwise everybody is. */
+/** If a period or production is selected, only customers with matching tickets are listed. Otherwise all customers are. */
 function listed(filter: ReportFilter): string {
   const { from, productionId, eventId, eventType } = filter
   const asked = Object.entries(conditions).flatMap(([part, condition]) =>
@@ -76,13 +76,13 @@ const listedWithSums = (filter: ReportFilter) => `${listed(filter)}
 
 const sumsAt = Object.keys(audienceReports.customers).length
 
-/** What each report takes of the rows of a query that it shares. */
+/** Extracts each report's part from the rows of a shared query. */
 export const sharedRows: { [Name in ReportName]?: (rows: unknown[][]) => unknown[][] } = {
   customers: rows => rows.map(row => row.slice(0, sumsAt)),
   audience: ([first]) => [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)],
 }
 
-/** The queries of the reports about who comes; see queries.ts. */
+/** The queries for the audience reports. See queries.ts. */
 export const audienceQueries = {
   customers: listedWithSums,
   audience: listedWithSums,

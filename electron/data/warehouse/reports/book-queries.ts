@@ -5,26 +5,29 @@ import { lines } from './transfers'
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
 
-/** The till whose devices took each payment. Guests pay at the card terminal of the window's host; programs at none. */
+/**
+ * The till whose devices took each payment. Kiosk customers pay at the host till's card terminal, and API clients use no
+ * card terminal.
+ */
 const takenAt = `
   SELECT shift, method, currency, day, happened_at, amount_minor, rounding_minor,
     CASE WHEN seller LIKE '${actorOf({ name: '%' }).username}' THEN terminal_id
       ELSE coalesce(hosted_by, terminal_id) END AS terminal_id
   FROM (FROM payments UNION ALL FROM stray_charges) LEFT JOIN terminals USING (terminal_id)`
 
-/** The accounts whose amounts include tax, and so name its rate. */
+/** The accounts whose amounts include tax, and which therefore have a tax rate. */
 const isTaxed = `account IN (${quoted(['ticketsOwed', 'tickets', 'fees', 'articles'] satisfies Account[])})`
 
 const ever = "DATE '1900-01-01'"
 const closedUntil = `(SELECT coalesce(max(last_day), ${ever}) FROM closed_months)`
-/** The first open day has the corrections of all closed months. No other day depends on those before the period. */
+/** The first open day carries the corrections for all closed months. No other day depends on days before the period. */
 const firstNeeded = `(
   SELECT if(max(last_day) + 1 BETWEEN $from::DATE AND $until::DATE, ${ever}, $from::DATE) FROM closed_months)`
 const inPeriod = 'day BETWEEN $from::DATE AND $until::DATE'
 
 /**
- * `open`: a report's lines after the closed months. `closed`: those that were stored when their month was closed.
- * `changed`: lines whose sum is what has changed in the closed months since, each on the day that it is about.
+ * `open` holds a report's lines after the closed months. `closed` holds the lines that were stored when their month was
+ * closed. `changed` holds lines that add up to the later changes in closed months, each dated on the day that it affects.
  */
 const book = (report: string, what: string, detail: string) => `${lines(firstNeeded)},
       live AS MATERIALIZED (
@@ -45,7 +48,7 @@ const bookings = `${book('bookings', 'what', 'detail')},
         FROM closed UNION ALL FROM open
         UNION ALL SELECT ${closedUntil} + 1, account, rate, sum(amount), 'late', NULL, 0, NULL FROM changed GROUP BY account, rate)`
 
-/** Lines that differ only by a name cancel out, so that renaming a production corrects nothing. */
+/** Lines that differ only by a name cancel out, so renaming a production produces no correction. */
 const journal = `${book('journal', 'cause', 'subject')},
       journal AS (
         FROM closed UNION ALL FROM open
@@ -56,7 +59,7 @@ const journal = `${book('journal', 'cause', 'subject')},
 
 const inOrder = (names: readonly Account[]) => `list_position([${quoted(names)}], account)`
 
-/** The queries of the reports about money and accounts; see queries.ts. They know no filter but days and currency. */
+/** The queries for the financial reports (see queries.ts). They can only be filtered by days and currency. */
 export const bookQueries = {
   'by-shift': `
     SELECT shift, terminal_id, coalesce(name, terminal_id), method, sum(amount_minor + rounding_minor)
@@ -102,6 +105,9 @@ export const bookQueries = {
     WHERE currency = $currency`,
 }
 
-/** The currency of each day on which managers have changed what gift cards are worth. An import that was taken back at once has not. */
+/**
+ * The currency for each day on which managers changed the total value of gift cards. An import that was undone straight
+ * away is not a change.
+ */
 export const giftsOwed =
   '(SELECT currency FROM issued_gifts GROUP BY currency, day HAVING sum(amount_minor) <> 0)'

@@ -24,7 +24,7 @@ import { keyspace } from '../../keyspace'
 
 const { eventId } = smallVenue
 
-it('owes a ticket until its performance, and earns its fee and what is kept of a refund at once', async () => {
+it('defers a ticket’s revenue until its performance, but recognises its fee and any amount retained from a refund immediately', async () => {
   await using venue = await openBooks()
   const { page } = venue
   const { selling } = await page.settings.read()
@@ -57,7 +57,7 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
     { card: 64_00, 'ticketsOwed 700': -60_00, 'fees 700': -4_00 },
     { card: -10_00, 'ticketsOwed 700': 15_00, 'tickets 700': -5_00 },
     { 'ticketsOwed 700': 30_00, 'tickets 700': -30_00 },
-    // A refund after the performance takes back what was earned.
+    // A refund after the performance reverses the recognised revenue.
     { card: -15_00, 'tickets 700': 15_00 },
     // The encore was postponed by two days.
     {},
@@ -73,7 +73,7 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
   expect(owed.map(([tickets]) => tickets)).toEqual([60_00, 45_00, 15_00, 15_00, 0])
 })
 
-it('owes gift cards, deposits and the money of a cancelled event, and books an invoice when it is paid', async () => {
+it('treats gift cards, deposits and a cancelled event’s takings as liabilities, and posts an invoice when it is paid', async () => {
   await using venue = await openBooks()
   const { page } = venue
   const article = { articleId: 'book', name: 'Programme', priceMinor: 5_00, currency: 'EUR' }
@@ -167,7 +167,7 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
   })
 })
 
-it('books movements and differences, so that the accounts hold the cash that was counted', async () => {
+it('posts cash movements and differences, so that the accounts match the counted cash', async () => {
   await using venue = await openBooks({ needsShifts: true })
   const { page } = venue
   const move = (kind: 'from-bank' | 'petty-cash' | 'bank-bag', amountMinor: number, more = {}) =>
@@ -208,7 +208,7 @@ it('books movements and differences, so that the accounts hold the cash that was
   })
 })
 
-it('counts a card that is answered after the day’s end on the day of its shift, and a stray charge as due back', async () => {
+it('counts a card payment confirmed after the end of day on its shift’s day, and a stray charge as a refund due', async () => {
   await using venue = await openBooks({ needsShifts: true })
   const { page } = venue
   await openShift(page, 1, 0)
@@ -238,7 +238,7 @@ it('counts a card that is answered after the day’s end on the day of its shift
   ])
 })
 
-it('keeps the venue’s names for its accounts, and refuses an empty one or one that a colleague has changed', async () => {
+it('saves the venue’s account names, and rejects an empty name or one that a colleague has changed', async () => {
   await using venue = await startDrawerVenue()
   const { reports } = (await venue.start()).manager
   const seen = await reports.accounts({})
@@ -257,7 +257,7 @@ it('keeps the venue’s names for its accounts, and refuses an empty one or one 
   })
 })
 
-it('never changes a closed December, and books what comes later in January', async () => {
+it('never changes a closed December, and posts later changes in January', async () => {
   await using venue = await openBooks({ needsShifts: true })
   const { page, keys } = venue
   const reach = async (day: string) => {
@@ -314,7 +314,7 @@ it('never changes a closed December, and books what comes later in January', asy
   ])
     expect(corrected).toContain(line)
 
-  // Corrections that were closed in their turn are not booked again, and a new name is no correction.
+  // Corrections in a month that has since been closed are not posted again, and a rename is not a correction.
   await reach(lastDayOf(eve, 2))
   await page.reports.closeMonth({ month: january })
   const kv = await keys.get(keyspace.event.key('encore'))

@@ -17,7 +17,7 @@ const alone = (priceMinor: number) => ({
   payments: cash(priceMinor),
 })
 
-it('books donations on their own account, without tax or fee, and never as ticket sales', async () => {
+it('posts donations to their own account, without tax or fee, and never as ticket sales', async () => {
   await using venue = await openBooks()
   const { page } = venue
   const { selling: seen } = await page.settings.read()
@@ -69,7 +69,7 @@ it('books donations on their own account, without tax or fee, and never as ticke
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-it('takes no donation until all tills know it', async () => {
+it('accepts no donations until all tills support them', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   await enrolOlderTill(venue.keys)
   await expect.poll(async () => (await venue.cashier.system.welcome()).isSwitchedOn).toBe(false)
@@ -78,7 +78,7 @@ it('takes no donation until all tills know it', async () => {
   })
 })
 
-it('counts a donated refund among a shift’s donations, and as no money', async () => {
+it('counts a donated refund among a shift’s donations, but not as money moved', async () => {
   await using venue = await startDrawerVenue()
   const { manager } = await venue.start()
   const shift = await openShift(manager, 1, 0)

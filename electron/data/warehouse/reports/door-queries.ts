@@ -2,8 +2,9 @@ const isCurrent = 'passages.day >= chosen_events.day'
 const arrives = `passages.is_arrival AND ${isCurrent}`
 
 /**
- * The passages, each with what Tonight lists it for. A cancellation refunds everybody, which is no exception. Of
- * the night that was postponed, only what the door objected to is left.
+ * The door scans, each with the exception that the Tonight screen lists it for. A cancellation refunds all customers,
+ * which is not an exception. For the original night of a postponed performance, only the scans that the door objected to
+ * remain.
  */
 const judged = `judged AS (
         SELECT passages.* REPLACE (coalesce(objection,
@@ -13,10 +14,10 @@ const judged = `judged AS (
         FROM passages JOIN chosen_events USING (event_id) LEFT JOIN gone_tickets USING (event_id, order_id, ticket)
         WHERE ${isCurrent} OR passages.objection IS NOT NULL)`
 
-/** The queries of the reports about the door; see queries.ts. The door's own rules fill `is_arrival` and `gone_tickets`. */
+/** The queries for the door reports (see queries.ts). `is_arrival` and `gone_tickets` are filled in by the door's own rules. */
 export const doorQueries = {
-  // A blank ticket gets in without a scan on the day that it was sold for.
-  // One without a place is an article, and counts as a guest all the same, until another order gives it a place.
+  // A manual ticket is admitted without a scan on the day that it was sold for. One without a place is stored as a
+  // merchandise item, but still counts as an admission until another order gives it a place.
   attendance: `
     , ${judged},
       scanned AS (

@@ -10,8 +10,9 @@ import { cash, newSale, seats, standing } from '../../../tools/testing/terminal'
 import { smallVenue } from '../../../tools/testing/venue'
 
 /*
- * The small venue a week before its evening: seat 0 is given back, seat 1 sold, seat 2 exchanged for seat 3, seat 4 given
- * back and sold again, seat 5 reserved; 6 and 7 are kept for the press, 8 by the venue; three stand on the floor.
+ * The small venue, a week before its performance. Seat 0 is refunded, seat 1 sold, seat 2 exchanged for seat 3, seat 4
+ * refunded and resold, and seat 5 reserved. Seats 6 and 7 are held for the press, and 8 is a house seat. Three standing
+ * places on the floor are sold.
  */
 
 const { eventId, hall, floor } = smallVenue
@@ -77,7 +78,7 @@ beforeAll(async () => {
 
 afterAll(() => venue[Symbol.asyncDispose]())
 
-it('counts a place once, by its last sale, and one that was given back as unsold', async () => {
+it('counts a place once, by its last sale, and a refunded place as unsold', async () => {
   const nothing = { unpriced: 0, earlier: 0, from90Days: 0, from30Days: 0, onTheDay: 0 }
   expect(await venue.read('seats', { eventId })).toEqual([
     {
@@ -105,7 +106,7 @@ it('counts a place once, by its last sale, and one that was given back as unsold
   ])
 })
 
-it('tells of each place how it stands, when it sold and for how much', async () => {
+it('reports each place’s status, when it was sold and for how much', async () => {
   const packed = await venue.read('seats-packed', { eventId })
   const inHall = packed.filter(({ areaId }) => areaId === hall.areaId)
   const slotsOf = (standing: string) => {
@@ -125,7 +126,7 @@ it('tells of each place how it stands, when it sold and for how much', async () 
     expect(Math.abs(Date.now() / 1_000 - seconds)).toBeLessThan(600)
 })
 
-it('tells what is left of each part of a venue, and what the rest is blocked for', async () => {
+it('reports what is left in each part of the auditorium, and why the rest is blocked', async () => {
   const event = expect.objectContaining({ eventId, event: 'A Recital' })
   const rows = await venue.read('stock')
   expect(rows).toEqual([event, event])
@@ -136,7 +137,7 @@ it('tells what is left of each part of a venue, and what the rest is blocked for
   expect(await venue.read('stock', { eventType: 'Opera' })).toEqual([])
 })
 
-it('lowers the capacity by a technical hold, and by no other', async () => {
+it('reduces the capacity for technical holds only', async () => {
   const { selling, seller } = venue.till
   const ranges = [{ areaId: hall.areaId, first: 18, last: 19 }]
   await selling.blocks.block(seller, { operationId: newId(), eventId, kind: 'technical', reason: '', ranges })
@@ -149,10 +150,10 @@ it('lowers the capacity by a technical hold, and by no other', async () => {
   await selling.blocks.unblock(seller, { operationId: newId(), eventId, ranges })
 })
 
-it('does not count the seats as left that a taken wheelchair place stands instead of', async () => {
+it('does not count seats as left if the wheelchair place that replaces them is taken', async () => {
   await using own = await openReportingVenue()
   const { till } = own
-  // In each row, the last seat is a wheelchair place instead of the first two. That of row 1 is held back.
+  // In each row, the last seat is a wheelchair place that replaces the first two. The one in row 1 is held back.
   const change = ({ seatId, label }: PlanSeat): Partial<PlanSeat> => {
     if (label !== '4') return {}
     const insteadOf = ['1', '2'].map(n => seatId.replace(/4$/, n))
@@ -166,10 +167,10 @@ it('does not count the seats as left that a taken wheelchair place stands instea
   expect(await own.read('stock', { ticket: 'Front' })).toEqual(await own.read('stock', { eventId: 'gala' }))
 })
 
-it('row 19: tells what is left of one ticket type over all events, also where it sells only some seats of an area', async () => {
+it('row 19: reports what is left of one ticket type across all events, even if it sells only some seats of an area', async () => {
   await using own = await openReportingVenue()
   const { till } = own
-  // In each row, seats 1 to 3 are of the front zone, and seat 4 is of the back zone.
+  // In each row, seats 1 to 3 are in the front zone, and seat 4 is in the back zone.
   const change = ({ label }: PlanSeat) => (label === '4' ? { zone: 'b' } : {})
   const plan = await publishPlan(till.halls, gridPlan({ rows: 3, seats: 4, change }))
   const back = { ...frontTicket(), type: 'back', name: 'Back', sells: { by: 'zones' as const, zones: ['b'] } }

@@ -23,7 +23,7 @@ export const heldForInWords = `coalesce(MAP {${Object.entries(heldFor)
 
 const isTechnical = "kind IN ('technical', 'kill')"
 
-/** A technical hold lowers the capacity, and so does not count as held. `usable_areas` have what it leaves. */
+/** A technical hold reduces the capacity instead of counting as held. `usable_areas` has the reduced capacities. */
 export const usableAreas = `
   unusable AS NOT MATERIALIZED (FROM blocks WHERE ${isTechnical}),
   held_places AS NOT MATERIALIZED (FROM blocks WHERE NOT ${isTechnical}),
@@ -40,8 +40,8 @@ const rangeOfDays = `CASE ${saleRanges
   .join(' ')} END`
 
 /**
- * The places of `$eventId` that are sold now, each with its latest sale. A returned place counts as unsold. `range`
- * numbers the ranges of shared/events/sale-ranges.
+ * The currently sold places of `$eventId`, each with its latest sale. A returned place counts as unsold. `range` is the
+ * index of a range in shared/events/sale-ranges.
  */
 const soldPlaces = `
   last_sales AS (
@@ -52,8 +52,8 @@ const soldPlaces = `
   sold_places AS (SELECT *, ${rangeOfDays} AS range FROM last_sales)`
 
 /**
- * `lost`: how many fewer places an area has left than its capacity less its taken places. A wheelchair place that
- * stands instead of two seats is one taken place, and uses up both.
+ * `lost`: the extra places that an area loses to wheelchair spaces. A space that replaces two seats counts as one taken
+ * place but uses up both.
  */
 export const lostToWheelchairs = `
   spots AS (SELECT event_id, area_id, slot, wheelchair_slot FROM areas JOIN replaced_seats USING (section_id)),
@@ -70,7 +70,10 @@ export const lostToWheelchairs = `
     UNION SELECT event_id, area_id, wheelchair_slot, -1 FROM spots_in_use),
   lost_places AS (SELECT event_id, area_id, sum(lost) AS lost FROM lost_slots GROUP BY ALL)`
 
-/** `unpriced`: how many free places of each area of `events` no ticket type sells. It needs `lostToWheelchairs`. */
+/**
+ * `unpriced`: the number of available places in each area of `events` that no ticket type covers. Requires
+ * `lostToWheelchairs`.
+ */
 export const unpricedPlaces = (events: string) => `
   stretches AS MATERIALIZED (${unpricedOf(events)}),
   unpriced_places AS (
@@ -86,7 +89,7 @@ export const unpricedPlaces = (events: string) => `
       ) AS used SEMI JOIN stretches ON ${inStretch('used')})
     GROUP BY ALL)`
 
-/** The chosen events that are still to be played. */
+/** The selected events that are upcoming and not cancelled. */
 export const ahead = `ahead AS (FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled')`
 
 /** The columns `left` and `unpriced`. */
@@ -94,7 +97,7 @@ const leftInArea = `
   capacity - coalesce(in_area.sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0) - coalesce(unpriced, 0),
   coalesce(unpriced, 0)`
 
-/** Which places a report counts. `parts` defines the areas with their capacities; `among` narrows a table of slots. */
+/** The places that a report counts. `parts` defines the areas and their capacities; `among` filters a table of slots. */
 interface OccupancyQueryParts {
   parts: string
   among(table: string): string
@@ -102,7 +105,7 @@ interface OccupancyQueryParts {
 
 const everyPlace: OccupancyQueryParts = { parts: 'parts AS (FROM areas)', among: table => table }
 
-/** The places that the ticket types named `$ticket` sell. A place counts as taken whichever type has sold it. */
+/** The places covered by the ticket types named `$ticket`. A place counts as taken regardless of which type it was sold as. */
 const placesOfTicket: OccupancyQueryParts = {
   parts: `
     named AS (
@@ -121,7 +124,7 @@ const placesOfTicket: OccupancyQueryParts = {
 const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range}) AS range_${range}`)
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
-/** The queries of the reports about single places and parts of a venue; see queries.ts. */
+/** Queries for the reports on individual places and on areas of the auditorium; see queries.ts. */
 export const occupancyQueries = {
   seats: `
     , ${soldPlaces}, ${lostToWheelchairs}, ${unpricedPlaces('chosen_events')},

@@ -4,7 +4,7 @@ import { orders, tickets } from '../schema/tables'
 import { openStore } from '../store'
 import { readReport } from './read'
 
-it('lists the latest of many orders, and has the sum of all others', async () => {
+it('lists the latest orders and totals the rest when there are many', async () => {
   const store = await openStore(':memory:', 'UTC')
   const own = Array.from({ length: 6_000 }, (_, n) => ({
     order_id: `order-${n}`,

@@ -7,7 +7,7 @@ import { catalogues } from '#shared/languages/all'
 import { parquetOf } from '#shared/reports/report-parquet'
 import type { ExportableReport } from '#shared/reports/report-sheet'
 
-/* A report exported as Parquet, as another program reads it. */
+/* Tests how a report exported as Parquet reads in another program. */
 
 const told: ExportableReport = {
   name: 'by-event',
@@ -28,7 +28,7 @@ beforeEach(async () => {
 
 afterEach(() => rm(folder, { recursive: true, force: true }))
 
-/** Its columns by name, with their types, and its rows. */
+/** Returns the exported file's column names and types, and its rows. */
 async function opened(report: ExportableReport) {
   const path = join(folder, 'report.parquet')
   await writeFile(path, new Uint8Array(await parquetOf(report)))
@@ -47,7 +47,7 @@ async function opened(report: ExportableReport) {
   return found
 }
 
-it('has whole amounts with their currency, and times as times', async () => {
+it('stores amounts as integers with their currency, and times as timestamps', async () => {
   const ferry = ['ferry', 'Ferry 🎭', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
   const unknown = ['gone', 'gone', null, null, 1, 5_000_000_000, 0, 0, 5_000_000_000, null]
   const { types, rows, about } = await opened({ ...told, rows: [ferry, unknown] })
@@ -83,7 +83,7 @@ it('has whole amounts with their currency, and times as times', async () => {
   expect(about).toMatchObject({ question: 'Which dates earn most?', revision: '1284907' })
 })
 
-it('has days as days, and no currency where there is no money', async () => {
+it('stores days as dates, and omits the currency when there are no amounts', async () => {
   const days = await opened({ ...told, name: 'by-day', rows: [['2026-11-20', 1, 0, 0, 0]] })
   expect(days.types).toMatchObject({ day: 'DATE' })
   expect(days.rows[0]).toMatchObject({ day: new Date('2026-11-20') })

@@ -19,7 +19,7 @@ const isSoldHere = `terminal_id <> '${tillElsewhere}'`
 
 /** The SQL condition on tickets and payments for each part of a filter. */
 const conditions = {
-  // A performance that was removed is a production of its own.
+  // A deleted performance is treated as its own production.
   productionId: `event_id IN (
     SELECT event_id FROM events WHERE production_id = $productionId
     UNION ALL (SELECT $productionId EXCEPT SELECT event_id FROM events))`,
@@ -30,7 +30,7 @@ const conditions = {
   ...runConditions,
   seller: 'seller = $seller',
   terminalId: 'terminal_id = $terminalId',
-  // This asks for the orders of a busy hour.
+  // Used to look up the orders behind a figure in the sales by hour report.
   weekday: `weekday = $weekday AND ${isSoldHere}`,
   hour: 'hour = $hour',
   method: "(method = $method OR ($method = 'rounding' AND rounding_minor <> 0))",
@@ -38,9 +38,9 @@ const conditions = {
 type QueryConditionName = keyof typeof conditions
 
 /**
- * The start of every query: selects the tickets, orders, payments and events of its page. Names are joined after
- * aggregation instead of to every ticket, which takes a third of the time. The whole query may use the filter's fields,
- * by name, and `$now` as parameters.
+ * The prefix of every query, which selects the page's tickets, orders, payments and events. Names are joined after
+ * aggregation rather than to every ticket, which cuts the time to a third. The rest of the query can use `$now` and the
+ * filter's fields as named parameters.
  * @param isOneOfMany whether anything was sold in another currency; filtering by currency doubles the time
  */
 export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
@@ -89,10 +89,10 @@ const buyerToday = `
         UNION ALL SELECT people.username, kept.name, kept.phone FROM people JOIN kept ON merged_into = kept.username)
       FROM kept) AS people ON username = customer`
 
-/** What a row of `goods` is listed under. */
+/** The heading under which a row of `goods` is listed. */
 const extraName = "CASE kind WHEN 'gift' THEN 'gift-cards' WHEN 'donation' THEN 'donations' ELSE name END"
 
-/** The sums over `chosen` that every sales report shows. */
+/** The totals over `chosen` that every sales report shows. */
 const summed = `coalesce(sum(quantity), 0) AS tickets, coalesce(sum(paid_minor) - sum(refunded_minor), 0) AS gross,
     coalesce(sum(refunded_minor), 0) AS refunds, coalesce(sum(due_minor), 0) AS due,
     coalesce(sum(paid_minor) + sum(due_minor), 0) AS net`
@@ -100,7 +100,7 @@ const countedTickets = `
       SELECT order_id, happened_at, quantity AS tickets, paid_minor - refunded_minor AS gross, refunded_minor AS refunds,
         due_minor AS due, paid_minor + due_minor AS net
       FROM chosen`
-/** A payment is for the whole order: it says nothing of tickets. */
+/** A payment covers the whole order, so it has no ticket count. */
 const countedPayments = `
       SELECT order_id, happened_at, NULL::INTEGER AS tickets, greatest(amount_minor, 0) AS gross,
         least(amount_minor, 0) AS refunds, 0 AS due, amount_minor AS net
@@ -116,18 +116,21 @@ function countedFor({ method, extra }: ReportFilter): string {
   return method === undefined ? countedTickets : countedPayments
 }
 
-/** Deposits and cards charged in error belong to no performance, so only the whole venue has them. */
+/** Deposits and cards charged in error belong to no performance, so they appear only in venue-wide reports. */
 const isWholeVenue = '($eventId IS NULL AND $productionId IS NULL)'
 
-/** What is due back for deposits and articles. A blank without a place is of a performance, and so is the deposit for one that was cancelled. */
+/**
+ * Refunds due for deposits and merchandise. A manual ticket without a place is attributed to its performance, as is a
+ * deposit for a cancelled performance.
+ */
 const dueBesideTickets = `(
             SELECT order_id, coalesce(blank_of, cancelled_event) AS event_id, due_minor FROM deposits JOIN orders USING (order_id)
             WHERE ${isWholeVenue} OR coalesce(blank_of, cancelled_event) IN (SELECT event_id FROM chosen_events))`
 
-/** The orders of this many latest movements are listed individually; earlier ones are summed. */
+/** How many of the latest movements have their orders listed individually. Earlier ones are totalled. */
 const mostListed = 5_000
 
-/** Sales grouped by `columns` and joined with their names, the highest first. */
+/** Sales grouped by `columns` and joined to their names, highest first. */
 const by = (columns: string, names: string, joins: string, more = '') => `
     SELECT ${names}, tickets, gross, refunds, due, net${more} FROM (SELECT ${columns}, ${summed} FROM chosen GROUP BY ALL) ${joins}
     ORDER BY net DESC, 1, 2`
@@ -141,12 +144,12 @@ const byMethod = (payments: string) => `
       coalesce(sum(rounding_minor) FILTER (direction = 'out'), 0), sum(rounding_minor)
     FROM ${payments} WHERE rounding_minor <> 0 HAVING count(*) > 0`
 
-/** The money for articles, gift cards and deposits, with its day, order, seller and till. */
+/** Takings from merchandise, gift cards and deposits, with the day, order, seller and till. */
 const besideTickets = `(
       SELECT day, order_id, seller, terminal_id, paid_minor AS beside FROM chosen_goods
       UNION ALL SELECT day, order_id, seller, terminal_id, held_minor - due_minor FROM chosen_deposits)`
 
-/** Like `by`, with what was sold beside the tickets. Who sold only that has a row too. */
+/** Like `by`, but includes non-ticket sales. A seller or till with only non-ticket sales also gets a row. */
 const byWho = (column: string, joins: string) => `
     SELECT ${column}, coalesce(name, ${column}), coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0),
       coalesce(due, 0), coalesce(net, 0), coalesce(beside, 0)
@@ -154,15 +157,15 @@ const byWho = (column: string, joins: string) => `
       FULL JOIN (SELECT ${column}, sum(beside) AS beside FROM ${besideTickets} GROUP BY ALL) USING (${column}) ${joins}
     ORDER BY 7 DESC, 1, 2`
 
-/** Imported orders have no till, so their sellers stand in its place. */
+/** Imported orders have no till, so their seller is shown instead. */
 const tillNames = `
       SELECT terminal_id, name FROM terminals
       UNION ALL SELECT terminal_id, string_agg(DISTINCT seller, ', ' ORDER BY seller) FROM chosen
       WHERE terminal_id = '${tillElsewhere}' AND seller NOT IN (SELECT username FROM people) GROUP BY terminal_id`
 
 /**
- * The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. Its ORDER BY ends
- * with what tells its rows apart, because DuckDB lists equal rows in any order.
+ * Each report's query, which follows `chosen`. Columns are in the order given in shared/reports/reports.ts. Every ORDER
+ * BY ends with a tie-breaker, because DuckDB returns equal rows in arbitrary order.
  */
 const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...occupancyQueries,

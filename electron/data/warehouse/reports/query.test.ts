@@ -22,8 +22,8 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-describe('a question of SQL', () => {
-  it('is answered with the revision it is true at', async () => {
+describe('an SQL query', () => {
+  it('returns the revision at which it was evaluated', async () => {
     const answer = await queryCopy(store, 'SELECT name, 2 * 21 AS sum FROM terminals;')
     expect(answer).toEqual({ revision: 7, columns: ['name', 'sum'], rows: [['Window', 42]], more: false })
   })
@@ -51,13 +51,13 @@ describe('a question of SQL', () => {
     expect((await queryCopy(store, `SELECT ${value}`)).rows).toEqual([[shown]])
   })
 
-  it('may be a PIVOT, which leaves nothing behind', async () => {
+  it('can be a PIVOT, which leaves no temporary objects behind', async () => {
     const answer = await queryCopy(store, 'PIVOT terminals ON name USING count(*) GROUP BY terminal_id;\n')
     expect(answer).toMatchObject({ columns: ['terminal_id', 'Window'], rows: [['T01', 1]] })
     expect((await queryCopy(store, 'FROM duckdb_types() WHERE NOT internal')).rows).toEqual([])
   })
 
-  it('says when there are more rows than it shows', async () => {
+  it('reports when its result is truncated', async () => {
     const { rows, more } = await queryCopy(store, 'SELECT * FROM range(5000)')
     expect([rows.length, more]).toEqual([1_000, true])
   })
@@ -73,17 +73,17 @@ describe('a question of SQL', () => {
     'CREATE TEMP TABLE own AS PIVOT terminals ON name USING count(*)',
     'PIVOT terminals ON name USING count(*); DELETE FROM terminals',
     '',
-  ])('changes nothing, whatever it asks: %s', async sql => {
+  ])('cannot modify anything: %s', async sql => {
     await expect(queryCopy(store, sql)).rejects.toMatchObject({ code: 'QUERY_FAILED' })
     expect((await queryCopy(store, 'FROM terminals')).rows).toHaveLength(1)
   })
 
-  it('reads no file of this computer', async () => {
+  it('cannot read local files', async () => {
     const sql = `SELECT * FROM read_csv('${join(folder, 'secret.csv')}')`
     await expect(queryCopy(store, sql)).rejects.toMatchObject({ code: 'QUERY_FAILED' })
   })
 
-  it('is stopped when it takes too long, and others are answered after it', async () => {
+  it('is cancelled when it takes too long, and later queries still work', async () => {
     const endless =
       'SELECT count(*) FROM range(1000000000) a, range(1000000000) b WHERE a.range * b.range = 7'
     await expect(queryCopy(store, endless, 200)).rejects.toMatchObject({
@@ -92,7 +92,7 @@ describe('a question of SQL', () => {
     expect((await queryCopy(store, 'SELECT 1')).rows).toEqual([[1]])
   })
 
-  it('says what is wrong with it', async () => {
+  it('explains why it failed', async () => {
     await expect(queryCopy(store, 'SELECT nothing FROM terminals')).rejects.toMatchObject({
       data: { detail: expect.stringContaining('nothing') },
     })

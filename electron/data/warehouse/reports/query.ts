@@ -5,13 +5,13 @@ import type { QueryAnswer } from '#shared/reports/contract'
 import type { Store } from '../store'
 import { inCell, readable } from './readable'
 
-/** Nobody reads more rows than these on a screen. */
+/** The row limit. More rows than this are not useful on screen. */
 const mostRows = 1_000
-/** A question that takes longer than this, in milliseconds, is stopped: the copy has reports to answer. */
+/** The query timeout in milliseconds, so that a slow query does not hold up reports. */
 const longestMs = 10_000
 
 /**
- * Runs an SQL query. It can only read, and only from the copy: no files, no other database.
+ * Runs a read-only SQL query against the reporting copy, with no access to files or other databases.
  * @throws Refusal `QUERY_FAILED` with DuckDB's message
  */
 export function queryCopy(store: Store, sql: string, withinMs = longestMs): Promise<QueryAnswer> {
@@ -35,8 +35,8 @@ export function queryCopy(store: Store, sql: string, withinMs = longestMs): Prom
 }
 
 /**
- * Allows only one statement: a second one could end the read-only transaction. DuckDB itself makes several of a PIVOT:
- * it first creates a temporary type for each list of columns, which ends with this reader.
+ * Allows only one statement, because a second could end the read-only transaction. DuckDB expands a PIVOT into several
+ * statements: it first creates a temporary type for each column list, and these types are dropped when the reader closes.
  */
 async function oneSelect(reader: DuckDBConnection, sql: string): Promise<DuckDBPreparedStatement> {
   const statements = await reader.extractStatements(sql)

@@ -7,7 +7,7 @@ import { readReports } from './read'
 const dayMs = 86_400_000
 const night = Date.parse('2098-12-26') / dayMs
 
-/** Three sales that differ only in their ids and in the way they were paid, so every report's rows are level. */
+/** Three sales that differ only in id and payment method, so the rows of every report are tied. */
 const sales = ['card', 'cash', 'gift'].map(method => ({
   method,
   event_id: `${method}-night`,
@@ -43,13 +43,13 @@ async function reportsOf(rows: typeof sales) {
   }
 }
 
-it('lists rows with equal figures in one order, however the copy has stored them', async () => {
+it('lists tied rows in the same order regardless of how they are stored', async () => {
   const reports = await reportsOf(sales)
   expect(reports['by-method']?.map(([method]) => method)).toEqual(['card', 'cash', 'gift'])
   expect(await reportsOf(sales.toReversed())).toEqual(reports)
 })
 
-it('reports in the venue’s currency while it has neither sales nor events', async () => {
+it('uses the venue’s currency when there are no sales or events yet', async () => {
   const store = await openStore(':memory:', 'UTC')
   await store.clear()
   const question = { names: [], filter: { from: '2000-01-01', until: '2200-01-01' } }

@@ -9,8 +9,8 @@ import { giftsOwed } from './book-queries'
 import { chosen, queries } from './queries'
 
 /**
- * Answers each question of one page, all at the store's current revision.
- * @param houseCurrency that of the reports while the venue has neither sales nor events
+ * Runs all the queries for one page at the store's current revision.
+ * @param venueCurrency the currency to report in when the venue has no sales or events yet
  */
 export function readReports(
   store: Store,
@@ -79,7 +79,7 @@ async function usualCurrency(reader: DuckDBConnection): Promise<string | undefin
 
 type Parameters = Record<string, string | number | null | undefined>
 
-/** The rows of one report, its columns in the order of shared/reports/reports. */
+/** The rows of one report, with columns in the order given in shared/reports/reports. */
 export async function readReport(
   store: Store,
   name: ReportName,

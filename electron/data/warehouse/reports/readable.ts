@@ -10,12 +10,12 @@ import type { ReportValue } from '#shared/reports/value'
 
 const { TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ, FLOAT, INTERVAL } = DuckDBTypeId
 const instants = new Set([TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ])
-/** How many digits a FLOAT has. Further ones come from widening it. */
+/** The precision of a FLOAT. Any further digits are artefacts of widening it. */
 const floatDigits = 7
 
 /**
- * A value of DuckDB as people read it. Days, times of day and spans are written as in SQL, instants in UTC, and a number
- * that JSON would round as text.
+ * Converts a DuckDB value for display. Dates, times and intervals are formatted as in SQL, and timestamps in UTC. Numbers
+ * that would lose precision in JSON become strings.
  */
 export const readable: DuckDBValueConverter<Json> = (value, type, converter) => {
   if (value === null) return null
@@ -31,6 +31,6 @@ export const readable: DuckDBValueConverter<Json> = (value, type, converter) => 
 const exactly = (value: bigint | DuckDBDecimalValue, digits: bigint) =>
   Number.isSafeInteger(Number(digits)) ? Number(String(value)) : String(value)
 
-/** Truth values, lists and records are shown as JSON. */
+/** Booleans, lists and records are shown as JSON. */
 export const inCell = (value: Json): ReportValue =>
   value === null || typeof value === 'number' || typeof value === 'string' ? value : JSON.stringify(value)

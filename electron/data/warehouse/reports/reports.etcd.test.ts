@@ -13,10 +13,7 @@ import { cash, newSale, seats, standing } from '../../../tools/testing/terminal'
 import { smallVenue } from '../../../tools/testing/venue'
 import { keyspace } from '../../keyspace'
 
-/*
- * One evening at the small house: two seats and three standing tickets are sold, one seat is given back, one is kept
- * for somebody.
- */
+/* One evening at the small venue: two seats and three standing tickets are sold, one seat is refunded and one is reserved. */
 
 const { eventId, hall, floor } = smallVenue
 let venue: ReportingVenue
@@ -57,7 +54,7 @@ async function oneEvening() {
 const soldMinor = 2 * hall.adultMinor + 3 * floor.adultMinor
 const taken = { tickets: 4, gross: soldMinor, refunds: -hall.adultMinor, net: soldMinor - hall.adultMinor }
 
-it('tells the same sum however sales are told apart', async () => {
+it('reports the same total however sales are grouped', async () => {
   expect(await read('overview')).toEqual([
     { ...taken, due: 0, orders: 2, reserved: hall.adultMinor, beside: 0 },
   ])
@@ -71,7 +68,7 @@ it('tells the same sum however sales are told apart', async () => {
   ])
 })
 
-it('counts the tickets that an exchange takes back as come back, and not against those that were sold', async () => {
+it('counts exchanged tickets as returned instead of subtracting them from those sold', async () => {
   await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const [sale, other] = [newSale(), newSale()]
@@ -88,14 +85,14 @@ it('counts the tickets that an exchange takes back as come back, and not against
   })
   await own.caughtUp()
 
-  // The two steps may fall into two hours.
+  // The two steps may fall in different hours.
   const total = async (name: ReportName, column: string) =>
     (await own.read(name)).reduce((sum, row) => sum + Number(row[column]), 0)
   expect([await total('by-time', 'sold'), await total('by-time', 'tickets')]).toEqual([4, 1])
   expect(await total('by-hour', 'tickets')).toBe(4)
 })
 
-it('row 14: tells revenue by type of event, and sales by ticket type', async () => {
+it('row 14: reports revenue by event type and sales by ticket type', async () => {
   await using own = await openReportingVenue()
   const { selling, seller, events } = own.till
   const sell = (wanted: PlaceSelection[], expectedMinor: number) =>
@@ -125,7 +122,7 @@ it('row 14: tells revenue by type of event, and sales by ticket type', async () 
   ])
 })
 
-it('lists the orders behind every bar, and their amounts come to the bar', async () => {
+it('lists the orders behind every bar, and their amounts add up to its value', async () => {
   const bars: [ReportName, (row: Record<string, unknown>) => Partial<ReportFilter>][] = [
     ['by-production', ({ productionId }) => ({ productionId: String(productionId) })],
     ['tickets-by-production', ({ priceKey }) => ({ priceKey: String(priceKey) })],
@@ -146,7 +143,7 @@ it('lists the orders behind every bar, and their amounts come to the bar', async
     }
 })
 
-it('tells how full a venue is, and keeps what is reserved apart from what is sold', async () => {
+it('reports occupancy, with reserved and sold places counted separately', async () => {
   expect(await read('occupancy')).toEqual([
     expect.objectContaining({
       eventId,
@@ -165,13 +162,13 @@ it('tells how full a venue is, and keeps what is reserved apart from what is sol
   expect((await read('pace', { eventId })).at(-1)).toMatchObject({ sold: 4 })
 })
 
-it('tells of one event only what is its own', async () => {
+it('includes only the selected event’s figures', async () => {
   expect(await read('overview', { eventId })).toEqual(await read('overview'))
   const nothing = { beside: 0, tickets: 0, gross: 0, refunds: 0, due: 0, net: 0, orders: 0, reserved: 0 }
   expect(await read('overview', { eventId: 'another' })).toEqual([nothing])
 })
 
-it('has an answer to every question, for a day without a sale too', async () => {
+it('produces every report, even for a day without sales', async () => {
   for (const name of reportNames) {
     const columns = Object.keys(reports[name]).length
     for (const filter of [{}, { from: '2001-01-01', until: '2001-01-01', eventId: 'nothing' }])
@@ -179,7 +176,7 @@ it('has an answer to every question, for a day without a sale too', async () => 
   }
 })
 
-it('row 29: never adds up two currencies, and tells an event by the name it has now', async () => {
+it('row 29: never adds different currencies together, and shows an event under its current name', async () => {
   const { till } = venue
   const keys = till.connection
   const before = await read('overview')
@@ -225,7 +222,7 @@ it('row 29: never adds up two currencies, and tells an event by the name it has 
   ])
 })
 
-it('lets a cancelled event earn nothing, and lists who gets money back even when the event is removed', async () => {
+it('shows no revenue for a cancelled event, and lists its refunds due even after it is deleted', async () => {
   await using own = await openReportingVenue()
   const { selling, seller, connection } = own.till
   const sale = newSale()
@@ -240,7 +237,7 @@ it('lets a cancelled event earn nothing, and lists who gets money back even when
   expect(await own.read('due-by-production', { productionId: eventId })).toMatchObject([{ due: 40_00 }])
 })
 
-it('counts a cancellation against the seller, whoever cancels and pays, and its tickets with their money', async () => {
+it('attributes a cancellation to the original seller, and counts its tickets together with their money', async () => {
   await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const sale = newSale()
@@ -262,7 +259,7 @@ it('counts a cancellation against the seller, whoever cancels and pays, and its 
   expect(await givenAndDue()).toMatchObject([one, none])
 })
 
-it('books no cancelled date as performed, and counts no ticket as given back without money', async () => {
+it('does not book a cancelled date as performed, or count a ticket as refunded before money is paid out', async () => {
   await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const [orderId, other] = [newId(), newId()]
@@ -289,7 +286,7 @@ it('books no cancelled date as performed, and counts no ticket as given back wit
   expect(new Set(journal.map(line => line.what))).toEqual(new Set(['sale', 'refund', 'cancellation']))
 })
 
-it('shows what was kept of a returned ticket, so that a date’s takings add up across', async () => {
+it('shows the amount retained from a returned ticket, so that a date’s takings add up', async () => {
   await using own = await openReportingVenue()
   const { selling, seller } = own.till
   const orderId = newId()

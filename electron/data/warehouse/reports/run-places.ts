@@ -1,13 +1,13 @@
 import { noZone } from '#shared/reports/run-reports'
 
-/** Of an event: whether its places are, or were, on offer. */
+/** Whether an event's places are, or were, on sale. */
 export const isPlayed = "status NOT IN ('cancelled', 'draft')"
 
-/** Of an event: why nobody can buy it. Once it has begun, a closed sale is no news. */
+/** Why an event is not on sale. A closed sale is not reported once the event has started. */
 export const dateStatus = `
     CASE WHEN NOT ${isPlayed} OR (status = 'closed' AND starts_at >= $now::TIMESTAMP) THEN 'date-' || status END`
 
-/** The stretches of slots of the table `events` that no ticket type sells. */
+/** The slot ranges in the `events` table that no ticket type covers. */
 export const unpricedOf = (events: string) => `
     WITH offered AS (SELECT event_id, area_id, zone FROM ticket_types JOIN offers USING (type_key))
     SELECT event_id, area_id, coalesce(first_slot, 0) AS first_slot, coalesce(last_slot, 999999) AS last_slot,
@@ -16,8 +16,8 @@ export const unpricedOf = (events: string) => `
       LEFT JOIN zones USING (section_key) ANTI JOIN offered USING (event_id, zone)`
 
 /**
- * The places of the table `events`, in stretches of slots with their zone and its top price. Seats have the name of the
- * first ticket type that sells them, as at the counter. A standing area is a zone of its own.
+ * The places in the `events` table, as slot ranges with their zone and its top price. As at the counter, seats are named
+ * after the first ticket type that covers them. Each standing area is its own zone.
  */
 export const stretchesOf = (events: string) => `
     WITH own_areas AS (FROM areas SEMI JOIN ${events} USING (event_id)),
@@ -34,14 +34,14 @@ export const inStretch = (table: string) => `
     stretches.event_id = ${table}.event_id AND stretches.area_id = ${table}.area_id
       AND ${table}.slot BETWEEN first_slot AND last_slot`
 
-/** The played events that have seats. Those with the same sections have the same `plan`. */
+/** The seated events that are neither cancelled nor drafts. Events with the same sections share a `plan`. */
 export const plansOf = (events: string) => `
     SELECT event_id, starts_at, string_agg(area_id || ':' || section_key, ' ' ORDER BY area_id) AS plan
     FROM ${events} JOIN areas USING (event_id) WHERE section_key IS NOT NULL AND ${isPlayed} GROUP BY ALL`
 
 const ofProduction = '(FROM events WHERE production_id = coalesce($productionId, production_id))'
 
-/** The SQL conditions on tickets that lead from a figure of a run to its orders. */
+/** The SQL conditions on tickets for drilling down from a figure in a run report to its orders. */
 export const runConditions = {
   zone: `$zone = coalesce(
     (SELECT any_value(zone) FROM (${stretchesOf(ofProduction)}) AS stretches WHERE ${inStretch('tickets')}), '${noZone}')`,
@@ -52,5 +52,5 @@ export const runConditions = {
     QUALIFY bool_or(event_id = split_part($seat, ':', 1)) OVER (PARTITION BY plan))`,
 }
 
-/** The SQL of `usualName`, over a production's dates. */
+/** The SQL equivalent of `usualName`, over a production's dates. */
 export const usualName = 'mode(name ORDER BY starts_at DESC)'

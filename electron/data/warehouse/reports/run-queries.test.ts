@@ -43,7 +43,7 @@ beforeAll(async () => {
     ...run('once', 1, { due_minor: -3 }),
     ...run('tour', 2, { currency: 'JPY', status: 'closed' }),
   ]
-  // The first night and the last have a name of their own.
+  // The first and last nights have a different name.
   const dates = rows.map(row => (/^long-(0|399)$/.test(row.event_id) ? { ...row, name: 'Gala' } : row))
   await store.clear()
   await store.write(
@@ -60,7 +60,7 @@ const read = (name: ReportName, filter?: Partial<ReportFilter>) =>
   readReport(store, name, { from: '2000-01-01', until: '2200-01-01', ...filter })
 const named = (id: string, dates: number) => [id, 'Cinderella', '2098-12-26', dates]
 
-it('adds up 400 dates over two turns of the year, apart from one date of the same name', async () => {
+it('totals 400 dates spanning three calendar years, excluding a separate date with the same name', async () => {
   expect(await read('by-production')).toEqual([
     [...named('long', 400), 400, 4_000, 0, 0, 4_000, 0.25],
     [...named('once', 1), 1, 10, 0, -3, 7, 0.25],
@@ -73,7 +73,7 @@ it('adds up 400 dates over two turns of the year, apart from one date of the sam
   expect((await read('stock-by-production', { productionId })).map(row => row.at(-2))).toEqual([1_200])
 })
 
-it('adds up a price over the run, and finds its orders on every date', async () => {
+it('totals a price across the run, and finds its orders on every date', async () => {
   const filter = { productionId: 'long', priceKey: ':seat:adult' }
   expect(await read('tickets-by-production', filter)).toEqual([
     [...named('long', 400), ':seat:adult', 'seat', 'Adult', 400, 4_000, 0, 0, 4_000],
@@ -82,7 +82,7 @@ it('adds up a price over the run, and finds its orders on every date', async () 
   expect(await read('orders', { ...filter, priceKey: ':seat:child' })).toEqual([])
 })
 
-it('names a production’s first date and all its dates, whichever of them sold in the period', async () => {
+it('shows a production’s first date and all its dates, regardless of which had sales in the period', async () => {
   const [row] = await read('tickets-by-production', { productionId: 'long', from: '2099-06-01' })
   expect(row?.slice(0, 4)).toEqual(named('long', 400))
 })
@@ -93,13 +93,13 @@ it('shows a production in its own currency', async () => {
   ])
 })
 
-it('says for which production and date money is due back', async () => {
+it('shows the production and date for which refunds are due', async () => {
   expect(await read('due-by-production')).toEqual([[...named('once', 1), 3, 0]])
   expect((await read('due-by-date')).map(row => row.slice(-4))).toEqual([
     [3, 0, 'once-0', '2098-12-26T00:00:00.000Z'],
   ])
 })
 
-it('marks a coming date whose sale is closed', async () => {
+it('marks an upcoming date whose sale is closed', async () => {
   expect((await read('run-dates', { productionId: 'tour' }))[0]).toContain('date-closed')
 })

@@ -8,7 +8,7 @@ export type Query = string | ((filter: ReportFilter) => string)
 interface RunQuery {
   /** The report with a row for each date. */
   of: ReportName
-  /** The SQL of the columns that are not sums. One that is no aggregate tells a production's rows apart. */
+  /** SQL for the columns that are not sums. A non-aggregate column splits a production into several rows. */
   others?: Record<string, string>
   order: string
 }
@@ -61,7 +61,7 @@ const productions = `
 function addedUp(name: RunName, ofDates: string): string {
   const { of, others, order }: RunQuery = runs[name]
   const given: Record<string, string> = { ...naming, ...others }
-  // A query continues a WITH clause, so the inner one needs a clause to continue.
+  // Every query continues a WITH clause, so the inner query needs one too.
   return `
     SELECT ${columnsOf(name).map(({ key }) => given[key] ?? `sum(own."${key}")`)}
     FROM (WITH unused AS (SELECT 1) ${ofDates}) AS own(${columnsOf(of).map(({ key }) => `"${key}"`)})
@@ -69,7 +69,7 @@ function addedUp(name: RunName, ofDates: string): string {
     GROUP BY ALL ORDER BY ${order}, 2, 1, 5`
 }
 
-/** The queries of the reports by production, made from those by date. */
+/** The per-production report queries, derived from the per-date ones. */
 export function runQueries(ofDates: Record<(typeof runs)[RunName]['of'], Query>) {
   const queryOf = (name: RunName) => (filter: ReportFilter) => {
     const query = ofDates[runs[name].of]

@@ -2,8 +2,8 @@ import { heldForInWords } from './occupancy-queries'
 import { typeNames } from './type-names'
 
 /**
- * What the chosen events earned, by price. The venue keeps the fees and their tax. The tax on the rest is rounded once
- * per event and rate: each row carries the amount it adds to the running total of tax.
+ * Earnings of the selected events, by price. The venue keeps the fees and the tax on them. Tax on the remainder is
+ * rounded once per event and rate, so each row carries its contribution to the running tax total.
  */
 const settled = `
     , priced AS (
@@ -16,10 +16,10 @@ const settled = `
           - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
         FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
 
-/** What a row of `tickets` brings, without its fee. */
+/** The takings from a row of `tickets`, excluding its fee. */
 const takings = 'paid_minor + due_minor - fee_minor'
 
-/** The queries about what events have earned for their promoters; see queries.ts. */
+/** Queries for what events have earned their promoters; see queries.ts. */
 export const statementQueries = {
   settlement: `${settled}
     SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
@@ -52,7 +52,8 @@ export const statementQueries = {
       SELECT kind, count(*) AS places FROM held_places JOIN chosen_events USING (event_id)
       WHERE status <> 'cancelled' AND currency = $currency GROUP BY kind)
     ORDER BY 2 DESC, 1`,
-  // A payment is for the whole order, so each event in it has the same part paid by card. Refunds are negative payments.
+  // A payment covers the whole order, so every event in the order has the same share paid by card. Refunds are negative
+  // payments.
   'statement-cards': `
     , ordered AS MATERIALIZED (
         SELECT order_id, event_id, sum(${takings})::DOUBLE AS takings FROM ever WHERE currency = $currency GROUP BY ALL),

@@ -2,10 +2,10 @@ import type { PaymentMethod } from '#shared/orders/order'
 import { type Account, accountNames } from '#shared/reports/accounts'
 
 /*
- * The books; docs/office/accounting.md has their rules. Everything that happens is a transfer from one account to
- * another, so each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that
- * account keeps only what has bought nothing yet. What the venue's earlier system sold is in that system's books, and so
- * not in these. A deposit that it took is owed here, against other money.
+ * The accounts; see docs/office/accounting.md for the rules. Every transaction is a transfer between two accounts, so
+ * each day balances. An order's money goes to `deposits` first and from there to whatever it pays for, so that account
+ * holds only unallocated money. Sales made in the venue's previous system belong in that system's accounts and are
+ * excluded. A deposit taken there is a liability here, booked against other money.
  */
 
 const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
@@ -20,7 +20,7 @@ const ofMethod = `CASE method ${Object.entries(accountByMethod)
   .map(([method, account]) => `WHEN '${method}' THEN '${account}'`)
   .join(' ')} ELSE 'otherMoney' END`
 
-/** Each part is an SQL expression, but for the accounts, which may also be plain names. */
+/** Each field is an SQL expression, except that the accounts can also be plain names. */
 interface Transfer {
   from: string
   debit: string
@@ -28,12 +28,12 @@ interface Transfer {
   amount: string
   day?: string
   rate?: string
-  /** What both lines say. By default, each names its account. */
+  /** The description of both lines. By default, each line names its account. */
   what?: string
   detail?: string
-  /** The tax in the amount. */
+  /** The tax included in the amount. */
   tax?: string
-  /** What the journal says instead of `what` and `detail`. */
+  /** Shown in the journal instead of `what` and `detail`. */
   cause?: string
   subject?: string
 }
@@ -72,7 +72,7 @@ const transfers: Transfer[] = [
     tax: 'ahead_tax',
     rate: 'tax_rate',
     day: 'performed_on',
-    // In the journal, this and a cancellation on the day itself leave nothing on the earned tickets.
+    // In the journal, this nets to zero on earned tickets against a cancellation on the day of the performance.
     what: `if(event_id IN (SELECT event_id FROM by_event WHERE cause = 'cancellation' AND day <= performed_on),
       'cancellation', 'performed')`,
     detail: 'event',
@@ -148,7 +148,7 @@ function selecting(transfer: Transfer): string {
       FROM ${from}`
 }
 
-/** A plain sum has 128 bits, which makes all that is worked out from it slow. */
+/** A plain sum is a 128-bit integer, which slows down every calculation based on it. */
 const total = (amount: string) => `sum(${amount})::BIGINT`
 
 const isSoldOrPlayedSince = (since: string) =>
@@ -157,9 +157,9 @@ const isSoldOrPlayedSince = (since: string) =>
 const taxIn = (gross: string) => `round(${gross} * tax_rate / (10000 + tax_rate))::BIGINT`
 
 /**
- * `lines`: both sides of every transfer, a debit above zero. A performance counts on the day that it has now. The tax
- * is that of the receipts: fees and owed tickets get their share by the rate, and the last part gets what is left.
- * @param since an SQL expression for the first day that is wanted
+ * `lines`: both sides of every transfer, with debits positive. A performance is booked on its current date. Tax matches
+ * the receipts: fees and tickets still owed get their share by rate, and the last part gets the remainder.
+ * @param since an SQL expression for the first day to include
  */
 export const lines = (since?: string) => `
     , by_event AS MATERIALIZED (

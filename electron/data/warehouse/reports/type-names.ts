@@ -1,4 +1,4 @@
-/** A table of the ticket types' names. A ticket that an import has brought for an area without prices goes by its area. */
+/** A table of ticket type names. An imported ticket for an area without prices is named after its area. */
 export const typeNames = `(
   SELECT type_key, event_id, ticket_type, name FROM ticket_types
   UNION ALL SELECT event_id || ':' || area_id, event_id, area_id, name FROM areas

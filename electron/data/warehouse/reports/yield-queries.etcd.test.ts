@@ -15,9 +15,9 @@ import { changeTicketType, smallVenue } from '../../../tools/testing/venue'
 import { keyspace } from '../../keyspace'
 
 /*
- * Hamlet plays over the turn of the year. Each row has three seats at 20.00 and one at 8.00; ten stand for 5.00.
- * Wednesday is cancelled. Thursday and Friday have two rows, Saturday has one, and Sunday is priced in francs.
- * A revival has the same name. Each paid ticket in euros bears a fee of 1.00.
+ * Hamlet runs over New Year. Each row has three seats at 20.00 and one at 8.00, and there are ten standing places at
+ * 5.00. Wednesday is cancelled. Thursday and Friday have two rows, Saturday has one, and Sunday is priced in francs. A
+ * revival has the same name. Each paid ticket in euros carries a fee of 1.00.
  */
 
 const productionId = 'hamlet'
@@ -97,7 +97,7 @@ beforeAll(async () => {
 
 afterAll(() => venue[Symbol.asyncDispose]())
 
-it('keeps two productions of one name and two currencies apart, and opens on the first date that is played', async () => {
+it('separates productions with the same name and different currencies, and skips a cancelled date for the first night', async () => {
   expect((await venue.read('runs')).filter(({ name }) => name === 'Hamlet')).toMatchObject([
     { productionId: 'revival', firstNight: '2100-06-01', lastNight: '2100-06-01', sold: 1 },
     { productionId, currency: 'CHF', sold: 1 },
@@ -106,7 +106,7 @@ it('keeps two productions of one name and two currencies apart, and opens on the
   expect(await read('run-dates', { currency: 'CHF' })).toMatchObject([{ eventId: 'sun', sales: 20_00 }])
 })
 
-it('reckons the potential with house seats, but without technical holds and cancelled dates', async () => {
+it('calculates the potential including house seats, but excluding technical holds and cancelled dates', async () => {
   expect(await read('run-dates')).toMatchObject([
     { status: 'date-cancelled', capacity: 0, sold: 0, full: null, sales: 0, potential: 0 },
     { status: null, capacity: 17, sold: 2, comps: 1, average: 20_00, sales: 20_00, potential: 178_00 },
@@ -115,14 +115,14 @@ it('reckons the potential with house seats, but without technical holds and canc
   ])
 })
 
-it('says which date is cancelled, and how many tickets that took back', async () => {
+it('shows which date is cancelled and how many tickets were returned as a result', async () => {
   expect((await read('performances')).slice(-2)).toMatchObject([
     { eventId: 'thu', status: null, takenBack: 0 },
     { eventId: 'wed', status: 'date-cancelled', takenBack: 1 },
   ])
 })
 
-it('takes a family’s price by the head', async () => {
+it('divides a family price by the number of people', async () => {
   const family = { priceType: 'family', name: 'Family', priceMinor: 100_00, party: 4 }
   await changeTicketType(venue.till.connection, 'hall', { prices: [adultPrice, family] })
   await venue.caughtUp()
@@ -136,7 +136,7 @@ it('counts the running totals by days before the first night', async () => {
   expect(last).toMatchObject({ days, sold: 6, full: 6 / 49, sales: 56_01 })
 })
 
-it('counts the tickets of a cancelled date as no share of the places, also before they went back', async () => {
+it('excludes a cancelled date’s tickets from occupancy, even before they are returned', async () => {
   const { connection } = venue.till
   const { key = '', value = '{}' } = (await connection.get(keyspace.event.key('sat'))) ?? {}
   const store = (text: string) =>
@@ -194,7 +194,7 @@ it.each([
   }
 })
 
-it('agrees with the second report check', async () => {
+it('agrees with the independent report check', async () => {
   expect((await checkFigures(venue.till.connection, quietLog)).differences).toEqual([])
 })
 

@@ -2,8 +2,8 @@ import { noZone } from '#shared/reports/run-reports'
 import { dateStatus, inStretch, isPlayed, plansOf, stretchesOf, unpricedOf, usualName } from './run-places'
 
 /**
- * `run`: the chosen dates. `moved`: their tickets, with the money that stayed, less the fees. `on_offer`: the places of
- * each played date by zone, less the technical holds, and what they would take at their top price.
+ * `run`: the selected dates. `moved`: their tickets, with the takings net of refunds and fees. `on_offer`: the places by
+ * zone for each date that goes ahead, excluding technical holds, and their potential takings at the top price.
  */
 const run = `
     , run AS MATERIALIZED (FROM chosen_events WHERE currency = $currency),
@@ -24,7 +24,7 @@ const run = `
 const sums = 'sum(sold) AS sold, sum(comps) AS comps, sum(sales) AS sales'
 const total = (column: string) => `coalesce(sum(${column}), 0)`
 
-/** The columns from `sold` to `sales`, of a group that has so many `places`. */
+/** The columns from `sold` to `sales` for a group whose capacity is `places`. */
 const selling = (places = 'sum(capacity)') => `
     ${total('sold')}, ${total('comps')}, ${total('sold')} / nullif(${places}, 0),
     round(sum(sales) / nullif(sum(sold - comps), 0)), ${total('sales')}`
@@ -33,10 +33,10 @@ const eachDate = `
     run LEFT JOIN (SELECT event_id, ${sums} FROM moved GROUP BY ALL) USING (event_id)
       LEFT JOIN (SELECT event_id, sum(capacity) AS capacity, sum(potential) AS potential FROM on_offer GROUP BY ALL) USING (event_id)`
 
-/** A production's first or last night. Dates that are not played count only if it has no other. */
+/** A production's first or last night. Cancelled and draft dates are used only if it has no others. */
 const night = (end: 'min' | 'max') => `coalesce(${end}(day) FILTER (${isPlayed}), ${end}(day))`
 
-/** The queries of shared/reports/run-reports.ts; see queries.ts. */
+/** The queries for shared/reports/run-reports.ts; see queries.ts. */
 export const yieldQueries = {
   runs: `
     SELECT production_id, ${usualName}, min_by(type, starts_at), currency, ${night('min')}, ${night('max')}, ${total('sold')}

@@ -1,7 +1,7 @@
 import { count, day, instant, minor, optional, type RowOf, table, text } from './column'
 import { ofOrder, when, who } from './common'
 
-/* What the books need beside tickets and payments. */
+/* Data that accounting needs in addition to tickets and payments. */
 
 export const goods = table('goods', 'order_id', {
   ...ofOrder,

@@ -29,12 +29,12 @@ export type RowOf<C extends WarehouseColumns> = {
 
 export interface WarehouseTable<C extends WarehouseColumns = WarehouseColumns> {
   name: string
-  /** The column whose value all rows of one record share: they are written anew together. */
+  /** The column that identifies a record. All rows with the same value are rewritten together. */
   key: keyof C & string
   columns: C
   /**
-   * The column for when a record ended, in a table whose rows outlive their record. The cluster forgets such records,
-   * so a rebuild keeps these rows. Without `endsIn`, rows are deleted with their record.
+   * The column that stores when a record ended, for tables whose rows outlive their record. The cluster deletes such
+   * records, so a rebuild preserves these rows. Without `endsIn`, rows are deleted with their record.
    */
   endsIn?: keyof C & string
 }
@@ -61,7 +61,7 @@ type DocumentedColumns<Name extends TableName, C> = C &
   Record<ColumnName<Name>, WarehouseColumn> &
   Record<Exclude<keyof C, ColumnName<Name>>, never>
 
-/** The columns of a view. Like those of a table, each needs its description in the catalogue. */
+/** The columns of a view. As with a table, each needs a description in the catalogue. */
 export const described = <Name extends TableName, const C extends WarehouseColumns>(
   _view: Name,
   columns: DocumentedColumns<Name, C>,

@@ -1,6 +1,6 @@
 import { count, day, instant, text } from './column'
 
-/** When something happened, in the venue's own time. */
+/** When something happened, in the venue's local time. */
 export const when = {
   happened_at: instant,
   day: day,

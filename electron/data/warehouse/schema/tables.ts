@@ -24,7 +24,7 @@ import {
 } from './column'
 import { ofOrder, when, who } from './common'
 
-/** A ticket that came into an order or went out of it. Sales and refunds are told apart by `movement`. */
+/** A ticket added to or removed from an order. `movement` distinguishes sales from refunds. */
 export const tickets = table('tickets', 'order_id', {
   ...ofOrder,
   movement: text,

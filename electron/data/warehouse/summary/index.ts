@@ -5,7 +5,7 @@ import { problemOf, writeNew } from './write-new'
 
 /**
  * Writes one day's sales as a workbook, unless the file exists.
- * @returns what is wrong with the folder, if it was not written
+ * @returns the problem with the folder, if the write failed
  */
 export async function writeSummary(
   read: WarehouseCalls['read'],

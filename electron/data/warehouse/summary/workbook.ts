@@ -5,7 +5,7 @@ import { sheetOf } from '#shared/reports/report-sheet'
 import type { ReportName } from '#shared/reports/reports'
 import type { WarehouseCalls } from '../protocol'
 
-/** The sheets of a summary, in their order. */
+/** The sheets of a summary, in order. */
 export const summarySheets: ReportName[] = [
   'overview',
   'by-production',
@@ -17,7 +17,7 @@ export const summarySheets: ReportName[] = [
   'by-goods',
 ]
 
-/** Reads one day's summary: a page per currency. Currencies after the first are left out if nothing moved in them. */
+/** Reads one day's summary, with a page per currency. Currencies after the first are omitted if they had no transactions. */
 export async function readDay(read: WarehouseCalls['read'], day: string): Promise<ReportPage[]> {
   const filter = { from: day, until: day }
   const [venue] = await read([{ names: ['overview'], filter }])
@@ -33,7 +33,7 @@ export async function readDay(read: WarehouseCalls['read'], day: string): Promis
   return pages.filter((page, at) => at === 0 || hasMoved(page))
 }
 
-/** One day as an XLSX file: a sheet for each report, and again for each further currency. */
+/** One day as an XLSX file, with a sheet for each report and currency. */
 export async function workbookOf(
   pages: readonly ReportPage[],
   day: string,

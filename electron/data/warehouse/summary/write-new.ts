@@ -4,9 +4,9 @@ import type { SummaryProblem } from '#shared/reports/summaries-contract'
 import { open, rename, rm } from '../../../platform/os/file-system'
 
 /**
- * Writes a file atomically into an existing folder. An existing file of that name is kept, because another till of the
- * venue may write the same days into the same folder.
- * @param by tells the partial files of several tills apart
+ * Writes a file atomically into an existing folder. Never overwrites, because another till may write the same days to the
+ * same folder.
+ * @param by distinguishes the partial files of different tills
  */
 export async function writeNew(folder: string, name: string, content: Uint8Array, by: string): Promise<void> {
   if (!isAbsolute(folder)) throw Object.assign(new Error(`${folder} is no folder here`), { code: 'ENOENT' })
@@ -21,7 +21,8 @@ export async function writeNew(folder: string, name: string, content: Uint8Array
     } finally {
       await file.close()
     }
-    // Check again: the file may have appeared meanwhile, and network folders have no rename that refuses to overwrite.
+    // Check again, because the file may have been created in the meantime and network folders have no non-overwriting
+    // rename.
     if (!(await isThere(path))) return await rename(partial, path)
   } catch (error) {
     await rm(partial, { force: true }).catch(() => {})

@@ -47,7 +47,7 @@ async function withOneSale() {
   return { connection, orderKey: `order:${orderId}` }
 }
 
-it('ends with 0 and says so where every rule holds', async () => {
+it('exits with 0 and reports success when every rule holds', async () => {
   const { connection } = await withOneSale()
   expect(await audit(connection)).toMatchObject({
     status: 0,
@@ -65,7 +65,7 @@ it('ends with 0 and says so where every rule holds', async () => {
   ])
 })
 
-it('ends with 1 and names what is wrong, at the revision that was asked for', async () => {
+it('exits with 1 and lists the violations at the requested revision', async () => {
   const { connection, orderKey } = await withOneSale()
   const claim = 'claim:recital:hall:000003'
   const wrong = await connection.txn({ compare: [], success: [remove(claim)] })
@@ -90,7 +90,7 @@ it('ends with 1 and names what is wrong, at the revision that was asked for', as
   )
 })
 
-it('asks every running terminal what it shows, and compares', async () => {
+it('compares what each running terminal shows with the cluster', async () => {
   const { connection } = await withOneSale()
   const { endpoints, namespace } = connection
   await using running = await startApp({ endpoints: [...endpoints] }, { namespace })
@@ -105,13 +105,13 @@ it('asks every running terminal what it shows, and compares', async () => {
   )
 })
 
-it('refuses to ask terminals what they showed in the past', async () => {
+it('refuses to compare terminals at a past revision', async () => {
   const { connection } = await withOneSale()
   const refused = audit(connection, { terminals: true, revision: '1' })
   await expect(refused).rejects.toMatchObject({ exitStatus: 2 })
 })
 
-it('finds nothing wrong with what populate makes, seated events and several tills included', async () => {
+it('finds no violations in populated data, including seated events and several tills', async () => {
   const cluster = await workerCluster()
   const common = ['--endpoints', cluster.endpoints.join(), '--namespace', cluster.freshNamespace(), '--json']
   const cli = async (...args: string[]) => {
@@ -132,7 +132,7 @@ it.each(['', '0', '-3', '1.5', 'new'])('refuses "%s" as a revision', async revis
   await expect(refused).rejects.toMatchObject({ exitStatus: 2 })
 })
 
-it('says nothing of a keyspace that it was stopped from reading to the end', async () => {
+it('gives no result if it is interrupted before reading the whole keyspace', async () => {
   const { connection } = await withOneSale()
   await expect(audit(connection, { json: true }, true)).rejects.toMatchObject({ exitStatus: 1 })
 })

@@ -16,7 +16,7 @@ const result = {
   violations: [],
 }
 
-it('says what was read, and that all is well', () => {
+it('reports what was read and that no violations were found', () => {
   expect(reportLines(result)).toEqual([
     expect.stringMatching(/^Read 1,234 keys at revision 12: 1 order, 0 claims, \d+ rules, in 1\.3 s\.$/),
     'The total of all orders is €40.00.',
@@ -24,7 +24,7 @@ it('says what was read, and that all is well', () => {
   ])
 })
 
-it('says rule by rule what is wrong, with its keys, and does not fill the screen with one rule', () => {
+it('lists violations by rule with their keys, and limits the number shown per rule', () => {
   const violations: AuditViolation[] = [
     ...Array.from({ length: 22 }, (_, n) => ({
       rule: 'capacity' as const,

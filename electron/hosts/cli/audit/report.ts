@@ -8,10 +8,10 @@ import type { AuditViolation } from '../../../checks/audit/rule'
 import { sentences } from '../../../checks/audit/rules'
 import type { Invocation } from '../command'
 
-/** The most violations shown for one rule; `--json` lists them all. */
+/** The maximum number of violations shown per rule; `--json` lists them all. */
 const shownPerRule = 20
 
-/** The report for people: what was checked, then the violations of each rule. */
+/** The human-readable report: what was checked, then the violations of each rule. */
 export function reportLines(result: AuditResult): string[] {
   const { revision, keys, seconds, orders, claims, kept, violations } = result
   const checked =
@@ -37,7 +37,7 @@ export function reportLines(result: AuditResult): string[] {
 }
 
 /**
- * Reports the audit of a backup. The JSON line says only whether all is well, so the reasons go to stderr.
+ * Reports the audit of a backup. The JSON line gives only pass or fail, so the reasons go to stderr.
  * @returns the exit status
  */
 export function reportBackup(
@@ -61,7 +61,7 @@ function leftOpenLines({ leftOpen }: AuditResult): string[] {
   return ['', `${title}:`, ...leftOpenIn(leftOpen, leftOpenText, formatMoney).map(line => `  ${line}`), next]
 }
 
-/** Reports which terminals show the same as the cluster, if they were compared. */
+/** Reports which terminals match the cluster, if they were compared. */
 export function terminalLines(terminals: ComparedTerminals | undefined): string[] {
   if (!terminals) return []
   const { same, differ, silent } = terminals

@@ -11,7 +11,7 @@ import { commandActor, commandAuditLog, trailId } from '../trail'
 import { ownFolder } from './own-folder'
 import { hasStarted, stopSentence, topologyWhen, withNodeAgent } from './with-node-agent'
 
-/** Enough to copy some gigabytes twice. */
+/** Long enough to copy several gigabytes twice. */
 const changesWithinMs = 10 * 60_000
 
 export const computersCommand: CliCommand = {
@@ -59,7 +59,7 @@ async function sellHere(nodeAgent: NodeAgent): Promise<void> {
 }
 
 async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocation): Promise<void> {
-  // A script gets here right after the third computer's start.
+  // A script may get here immediately after the third computer starts.
   await topologyWhen(
     nodeAgent,
     ({ computers }) => computers.filter(one => one.keepsData && one.isOn).length >= votes,
@@ -86,7 +86,7 @@ async function setVotes(nodeAgent: NodeAgent, votes: 1 | 3, invocation: Invocati
   )
 }
 
-/** A venue with the alarm that keeps its nodes from saving, if there is one. */
+/** The topology, plus any alarm that is blocking writes on its nodes. */
 type TopologyWithAlarm = Topology & { alarm: string | undefined }
 
 async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): Promise<TopologyWithAlarm> {
@@ -119,7 +119,7 @@ async function readTills(connection: Connection): Promise<ReplicaTills & Pick<To
 }
 
 function linesOf({ computers, canSell, mayFail, stop, alarm }: TopologyWithAlarm): string[] {
-  // The others do not talk to such a computer, so it knows nothing of them.
+  // The other computers do not communicate with this one, so it has no information about them.
   if (stop?.is === 'shut-out' || stop?.is === 'clone') return [stopSentence(stop)]
   const width = Math.max(0, ...computers.map(({ name }) => name.length))
   const rows = computers.map(({ name, role, isOn, node, problem }) =>

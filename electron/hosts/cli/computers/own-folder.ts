@@ -1,6 +1,6 @@
 import { CommandFailure, type Invocation } from '../command'
 
-/** @returns the data folder of a command that is about this computer, and takes only flags */
+/** @returns the data folder, for a command that applies to this computer and takes only flags */
 export function ownFolder(command: string, { flags, positionals }: Invocation): string {
   if (positionals.length > 0)
     throw new CommandFailure(`${command} takes only flags, not "${positionals[0]}".`, 2)

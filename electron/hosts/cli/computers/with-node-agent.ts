@@ -4,7 +4,10 @@ import { readAccess } from '../../../cluster/data-folder'
 import { followNodeAgent, type NodeAgent } from '../../../cluster/node-agent'
 import { statesOf } from '../../../terminal/states'
 
-/** Runs `work` with the data folder's node agent, which is started for it if need be; or with none, if the folder has none. */
+/**
+ * Runs `work` with the data folder's node agent, starting it if necessary. If the folder has no node agent, `work` runs
+ * without one.
+ */
 export async function withNodeAgent<T>(
   dataDir: string,
   work: (nodeAgent: NodeAgent | undefined) => Promise<T>,
@@ -15,7 +18,7 @@ export async function withNodeAgent<T>(
   return work(nodeAgent).finally(nodeAgent?.close)
 }
 
-/** @returns the venue as soon as it is as wanted, or as it is when the time is up */
+/** @returns the topology once it meets the condition, or its current state on timeout */
 export async function topologyWhen(
   nodeAgent: NodeAgent,
   isWanted: (topology: Topology) => boolean,

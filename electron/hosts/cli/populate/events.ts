@@ -14,7 +14,7 @@ export interface PopulatedOffer {
   areaName: string
   capacity: number
   sold: number
-  /** The `index`th place to be sold. */
+  /** The place at position `index` in the order of sale. */
   place(index: number): { slot: number; placeLabel: string }
 }
 

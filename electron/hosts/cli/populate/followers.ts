@@ -7,8 +7,8 @@ import type { People } from './people'
 import type { PopulateSettings } from './settings'
 
 /**
- * Generates the favourites and notifications of the users in `range` for the events in `open`, after their sales. A
- * notification is either waiting, or delivered because the tickets left have fallen to its limit.
+ * Generates favourites and notifications for the users in `range` and the events in `open`, after the sales. A
+ * notification is either pending, or delivered because the number of tickets left has dropped to its threshold.
  */
 export function* followerEntries(
   open: readonly EventOnSale[],
@@ -36,7 +36,7 @@ function* notificationEntries(
 ): Generator<BulkEntry> {
   const { eventId, name } = onSale.event
   const left = leftOf(onSale)
-  // With nothing left, every limit is reached.
+  // A sold-out event has reached every threshold.
   const triggered = left === 0 || random.next() < triggerProbability
   const limit = triggered ? left + random.below(20) : random.below(left)
   const key = keyspace.notification.key(username, eventId)

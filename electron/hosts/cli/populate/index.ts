@@ -19,7 +19,7 @@ import { completeSettings, flagOf, type PopulateSettings, settingNames, settings
 const marker = keyspace.config.populate
 const interrupted = 130
 
-/** `cli populate`: TickETCD's generator, for this keyspace. */
+/** `cli populate`: TickETCD's data generator, adapted to this keyspace. */
 export const populateCommand: CliCommand = {
   usage: '[--events N] [--users N] [--purchases N] [--seed N] [--config FILE] …',
   help: `Adds users, venues, events, ticket types, purchases, favourites and notifications to the cluster, all
@@ -110,7 +110,7 @@ async function populate(
   return outcome === 'complete' ? 0 : interrupted
 }
 
-/** The tills of a venue with such a past would have done this long ago. */
+/** Shelves past events, as the tills of a real venue would have done long ago. */
 async function shelveThePast({ connection, log }: Uses<'connection' | 'log'>): Promise<void> {
   const replica = createReplica({ connection, log, now: Date.now })
   try {

@@ -10,7 +10,7 @@ import type { PopulatedVenue } from './venues'
 
 const { config } = keyspace
 
-/** Changes one setting, and retries if another writer got in between. Writes nothing if the value stays the same. */
+/** Updates one setting, retrying if a concurrent write conflicts. Writes nothing if the value is unchanged. */
 async function edit<S extends z.ZodType>(
   connection: Connection,
   setting: SettingAggregate<S>,

@@ -18,14 +18,14 @@ export interface People {
   tills: readonly PopulatedTill[]
   /** Computes the username of any user on demand; no names are stored. */
   username(index: number): string
-  /** The tills and their cashiers. A till's folder distinguishes populations with different settings. */
+  /** The tills and their cashiers. A till's folder identifies the settings that the population was generated with. */
   staff(): Generator<BulkEntry>
   users(): Generator<BulkEntry>
 }
 
 /**
- * Creates a population's users, and a cashier for each till. All share one password hash, because hashing takes 30 ms a
- * person. Usernames end in the seed and a number, so that populations do not collide.
+ * Creates a population's users, and a cashier for each till. All share one password hash, because hashing takes 30 ms per
+ * user. Usernames end in the seed and a number, so that populations do not collide.
  */
 export function createPeople(settings: PopulateSettings, faker: Faker, passwordHash: string): People {
   const { seed, users, adminProbability, from } = settings
@@ -86,7 +86,7 @@ export function createPeople(settings: PopulateSettings, faker: Faker, passwordH
   }
 }
 
-/** `Zoë O’Neil` as a part of a username: `zoeoneil`. */
+/** Simplifies a name for use in a username: `Zoë O’Neil` becomes `zoeoneil`. */
 function plain(name: string): string {
   return name
     .normalize('NFD')

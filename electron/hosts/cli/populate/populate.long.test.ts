@@ -19,7 +19,7 @@ async function target() {
   return { connection, where }
 }
 
-/** Without the shelf, which says when it was made. */
+/** Excludes the shelf, which contains its creation time. */
 async function everything(connection: Connection): Promise<KeyValue[]> {
   const all: KeyValue[] = []
   for await (const { kvs } of connection.pages('')) all.push(...kvs)
@@ -29,7 +29,7 @@ async function everything(connection: Connection): Promise<KeyValue[]> {
 const texts = (kvs: readonly KeyValue[]) => kvs.map(({ key, value }) => `${key} ${value}`)
 
 describe('populate', () => {
-  it('fills a cluster in a way that the audit finds nothing wrong with', async () => {
+  it('fills a cluster with data that passes the audit', async () => {
     const { connection, where } = await target()
     const { status, out, err } = await answerOf(['populate', ...sizes, ...where, '--json'])
     expect({ status, err }).toEqual({ status: 0, err: [] })
@@ -47,7 +47,7 @@ describe('populate', () => {
     expect(await passwordFits(user?.passwordHash, 'populate')).toBe(true)
   })
 
-  it('says that orders will be dated in the future', async () => {
+  it('warns that orders will be dated in the future', async () => {
     const few = ['--events', '1', '--users', '1', '--purchases', '1', '--to', '2999-01-01']
     expect(await answerOf(['populate', ...few, ...(await target()).where])).toMatchObject({
       status: 0,
@@ -55,7 +55,7 @@ describe('populate', () => {
     })
   })
 
-  it('killed at any moment and started again, ends with the very same keys', async () => {
+  it('produces identical keys when killed at any point and restarted', async () => {
     const whole = await target()
     await answerOf(['populate', ...sizes, ...whole.where])
 
@@ -86,7 +86,7 @@ describe('populate', () => {
     expect(kvs.filter(({ version }) => version > 1)).toEqual([])
   })
 
-  it('stops when it is told to, and says how to go on', async () => {
+  it('stops on request, and explains how to resume', async () => {
     const { connection, where } = await target()
     const stop = new AbortController()
     const stopped = answerOf(['populate', ...sizes, ...where], stop)
@@ -103,7 +103,7 @@ describe('populate', () => {
     expect(await connection.get('config:populate')).toBeUndefined()
   })
 
-  it('adds a second population, and refuses one that would be mixed up with the first', async () => {
+  it('adds a second population, and rejects one that would collide with the first', async () => {
     const { connection, where } = await target()
     const small = ['--events', '5', '--users', '20', '--purchases', '10', '--to', '2026-11-20']
     await answerOf(['populate', ...small, ...where])
@@ -133,7 +133,7 @@ describe('populate', () => {
     expect((await answerOf(['audit', ...where])).status).toBe(0)
   })
 
-  it('row 15: generated data takes its settings from a file, flags winning', async () => {
+  it('row 15: generated data takes its settings from a file, and flags override them', async () => {
     const { connection, where } = await target()
     const folder = await mkdtemp(join(tmpdir(), 'populate-'))
     const file = join(folder, 'settings.json')

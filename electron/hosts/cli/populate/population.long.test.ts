@@ -36,12 +36,12 @@ describe('a population', () => {
     expect(other.filter(({ key }) => byKey.has(key))).toEqual([])
   })
 
-  it('has each key once, all of them readable', () => {
+  it('contains each key once, and all values are readable', () => {
     expect(byKey.size).toBe(entries.length)
     expect(entries.filter(({ key, value }) => problemWith(key, value))).toEqual([])
   })
 
-  it('has as many users, events and purchases as were asked for, and counts them as it goes', () => {
+  it('has the requested number of users, events and purchases, and tracks its progress', () => {
     const population = createPopulation(completeSettings(said, '2026-11-20'), hash)
     for (const _ of population.entries()) expect(population.drawn).toBeLessThanOrEqual(population.total)
     expect(population).toMatchObject({ total: 1_840, drawn: 1_840, turnedAway: 0 })
@@ -73,7 +73,7 @@ describe('a population', () => {
     expect(valuesOf(none, 'favourite:')).toEqual([])
   })
 
-  it('delivers a notification only when no more than its limit is left', () => {
+  it('delivers a notification only when the tickets left are at or below its threshold', () => {
     const notifications = entries.filter(({ key }) => key.startsWith('notification:'))
     expect(notifications.length).toBeGreaterThan(50)
     for (const { key, value } of notifications) {
@@ -90,10 +90,10 @@ describe('a population', () => {
   })
 })
 
-describe('what was bought', () => {
+describe('generated purchases', () => {
   const orders = valuesOf<Order>(entries, 'order:')
 
-  it('has a claim for every ticket, within the areas, and no claim besides', () => {
+  it('have exactly one claim per ticket, all within their areas', () => {
     const claims = orders.flatMap(order =>
       order.lines.map(line => {
         const key = keyspace.claim.key(line.eventId, line.areaId, slotPart(line.slot))
@@ -107,7 +107,7 @@ describe('what was bought', () => {
     expect(valuesOf(entries, 'claim:').length).toBe(claims.length)
   })
 
-  it('has a purchase under its buyer, before the event and within the period', () => {
+  it('are listed under their buyer, and dated before the event and within the period', () => {
     for (const { orderId, buyer = '', lines, startedAt } of orders) {
       const [line] = lines
       if (!line) throw new Error(`${orderId} has no line`)
@@ -118,7 +118,7 @@ describe('what was bought', () => {
     }
   })
 
-  it('is numbered without gaps in the order of time at every till, and its audit chain holds', () => {
+  it('are numbered chronologically without gaps at every till, with a valid audit chain', () => {
     const terminals = valuesOf<{ terminalId: string }>(entries, 'terminal:').map(
       ({ terminalId }) => terminalId,
     )
@@ -145,7 +145,7 @@ describe('what was bought', () => {
     }
   })
 
-  it('never sells more than there is, and says who was turned away', () => {
+  it('never exceed the capacity, and buyers who were turned away are counted', () => {
     const settings = completeSettings({ events: 2, purchases: 500, ticketsMax: 60 }, '2026-11-20')
     const population = createPopulation(settings, hash)
     const all = [...population.entries()]

@@ -15,19 +15,19 @@ const eventsAtOnce = 100
 /** A population as a stream of keys. */
 export interface Population {
   readonly venues: readonly PopulatedVenue[]
-  /** How many users, events and purchases there are to generate; `drawn` counts those generated so far. */
+  /** The total number of users, events and purchases to generate; `drawn` counts those generated so far. */
   readonly total: number
   readonly drawn: number
-  /** Purchases that found everything sold out. */
+  /** The number of purchases that failed because everything was sold out. */
   readonly turnedAway: number
   /** Yields each key once. The same settings and hash give the same entries in the same order. Call it only once. */
   entries(): Generator<BulkEntry>
 }
 
 /**
- * Streams the tills first, because they identify the population, and then the users. The events follow in groups: a
- * group's events, their purchases during the group's share of the time from `from` to `to`, and their followers. Orders
- * are therefore numbered chronologically. The tills' ledgers come last.
+ * Streams the tills first, because they identify the population, and then the users. Events follow in groups. Each group
+ * has its events, their purchases during the group's share of the period from `from` to `to`, and their followers, so
+ * orders are numbered chronologically. The tills' sequences come last.
  */
 export function createPopulation(settings: PopulateSettings, passwordHash: string): Population {
   const { seed, users, events, purchases } = settings
@@ -96,15 +96,15 @@ export function createPopulation(settings: PopulateSettings, passwordHash: strin
   }
 }
 
-/** One of several equal parts of a count or of a span of time. */
+/** One of several equal parts of a count or a time span. */
 interface Share {
-  /** This part of the numbers 0 to `total` − 1, as [start, end) with the end excluded. */
+  /** This part of the numbers 0 to `total` − 1, as the half-open range [start, end). */
   range(total: number): [number, number]
   /** The part of the time from `from` to `until` (epoch milliseconds). */
   span(from: number, until: number): { fromMs: number; untilMs: number }
 }
 
-/** Part `index` of `count`; all parts together are the whole, without gap or overlap. */
+/** Part `index` of `count`. The parts cover the whole with no gaps or overlaps. */
 function shareOf(index: number, count: number): Share {
   const edge = (total: number, part: number) => Math.floor((total * part) / count)
   return {

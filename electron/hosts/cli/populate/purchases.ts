@@ -5,7 +5,7 @@ import type { PastSale } from '../../../services/orders/past-sales'
 import { type EventOnSale, leftOf, type PopulatedOffer } from './events'
 import type { PopulatedTill } from './people'
 
-/** The most tickets of one type in a purchase, and how often a second type is bought with the first. */
+/** The maximum number of tickets of one type in a purchase, and the probability that it includes a second type. */
 const ticketsAtOnce = 6
 const secondTypeShare = 0.2
 const cashShare = 0.4

@@ -24,7 +24,7 @@ describe('settings', () => {
     })
   })
 
-  it('are complete with 90 days up to today unless told otherwise', () => {
+  it('default to the 90 days up to today', () => {
     expect(completeSettings({}, today)).toMatchObject({ events: 200, from: '2026-08-22', to: today })
     expect(completeSettings({ to: '2026-03-01' }, today)).toMatchObject({ from: '2025-12-01' })
   })
@@ -44,12 +44,12 @@ describe('settings', () => {
     [{ priceMin: 10, priceMax: 5 }, /--price-min is above --price-max/],
     [{ ticketsMin: 10, ticketsMax: 5 }, /--tickets-min is above --tickets-max/],
     [{ events: 0 }, /purchases need events/],
-  ])('%o are refused in a sentence', (said, sentence) => {
+  ])('%o are rejected with an explanation', (said, sentence) => {
     expect(refusalOf(said).message).toMatch(sentence)
     expect(refusalOf(said).exitStatus).toBe(2)
   })
 
-  it('take no empty text for the number zero', () => {
+  it('do not treat an empty string as zero', () => {
     expect(refusalOf(settingsFromFlags({ users: '' })).message).toMatch(/^--users takes an? /)
   })
 })

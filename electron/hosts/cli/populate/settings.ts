@@ -4,7 +4,7 @@ import { isTimeZone } from '#shared/base/local-time'
 import { currency } from '#shared/base/money'
 import { CommandFailure } from '../command'
 
-/* Each setting describes what it takes, for the sentence that refuses anything else. */
+/* Each setting describes the values it accepts, for use in the validation error. */
 const number = (least: number, most: number) =>
   z.number().min(least).max(most).describe(`a number from ${least} to ${most}`)
 const whole = (least: number, most: number) =>
@@ -53,12 +53,12 @@ const fields = {
 
 const given = z.strictObject(fields)
 
-/** What a population is made of. Prices are in whole units of the currency, dates are days in UTC. */
+/** The settings for a population. Prices are in whole currency units, and dates are UTC days. */
 export type PopulateSettings = Omit<z.output<typeof given>, 'from' | 'to'> & { from: string; to: string }
 export type SettingName = keyof typeof fields
 export const settingNames = Object.keys(fields) as SettingName[]
 
-/** The flag of a setting: `adminProbability` is `--admin-probability`. */
+/** The flag for a setting: `adminProbability` becomes `--admin-probability`. */
 export function flagOf(name: SettingName): string {
   return name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
 }
@@ -77,15 +77,15 @@ export function settingsFromFlags(
     if (typeof text !== 'string') continue
     if (words.has(name)) said[name] = text
     else if (lists.has(name)) said[name] = text.split(',').map(item => item.trim())
-    // What is no number stays text, to be quoted in the refusal. An empty text would be the number 0.
+    // Keep a non-numeric value as a string, so that the error can quote it. An empty string would otherwise become 0.
     else said[name] = text.trim() === '' || Number.isNaN(Number(text)) ? text : Number(text)
   }
   return said
 }
 
 /**
- * The settings with every default in place. `to` falls back to `today` (a day), `from` to 90 days before.
- * @throws CommandFailure that names the setting and what is wrong with it.
+ * Applies the defaults to the settings. `to` defaults to the date `today`, and `from` to 90 days earlier.
+ * @throws CommandFailure naming the invalid setting and the problem
  */
 export function completeSettings(said: Record<string, unknown>, today: string): PopulateSettings {
   const parsed = given.safeParse(said)

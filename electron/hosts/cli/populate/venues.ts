@@ -4,7 +4,7 @@ import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import type { PopulateSettings } from './settings'
 
-/** The hall of every populated venue: straight rows, a price zone for each ticket type from the front to the back. */
+/** Every populated venue has the same hall, with straight rows and a price zone for each ticket type from front to back. */
 const rowLetters = 'ABCDEFGHJKLMNPQR'
 const rowCount = rowLetters.length
 const seatsPerRow = 20
@@ -13,7 +13,7 @@ const defaultLocations = 12
 export interface PopulatedVenue {
   venue: Venue
   hall: Section
-  /** The location that this venue's events show. */
+  /** The location shown on this venue's events. */
   location: string
 }
 

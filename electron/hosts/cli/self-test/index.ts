@@ -18,11 +18,11 @@ interface StepResult {
   detail: string
 }
 
-/** A step takes seconds. This limit only ends one that hangs, and leaves time to download etcd. */
+/** A step normally takes seconds. This timeout only catches hangs, and allows time to download etcd. */
 const stepLimitMinutes = 3
 const interrupted = 130
 
-/** `cli self-test`: finds out whether the application works on this computer. */
+/** `cli self-test`: checks whether the application works on this computer. */
 export const selfTestCommand: StandaloneCommand = {
   isStandalone: true,
   usage: '[--json]',
@@ -104,7 +104,7 @@ function sentenceOf(error: unknown): string {
   return isRefusal(error.cause) ? refusalInEnglish(error.cause) : error.message
 }
 
-/** The log is deleted with the folder, and pages are never told the cause of an unexpected error. */
+/** Prints logged errors, because the log is deleted with the folder and pages never receive the cause of an unexpected error. */
 async function showLoggedErrors(dataDir: string, io: Io): Promise<void> {
   const folder = join(dataDir, 'logs')
   for (const name of await readdir(folder).catch(() => []))

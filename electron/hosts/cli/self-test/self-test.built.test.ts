@@ -20,7 +20,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true, force: true }))
 
-/** Runs the built command in an environment that names a data folder, and a cluster that cannot be used. */
+/** Runs the built command with environment variables that point to a data folder and an unusable cluster. */
 function selfTest(args: string[], environment: NodeJS.ProcessEnv = {}) {
   const child = spawn(process.execPath, [inBuild('main', 'command.js'), 'self-test', ...args], {
     detached: true,
@@ -42,14 +42,14 @@ function selfTest(args: string[], environment: NodeJS.ProcessEnv = {}) {
   return { pid: child.pid ?? Number.NaN, out, ended }
 }
 
-/** Everything in both folders, except the notes about ports that all of a user's clusters share. */
+/** Everything in both folders, except the port records shared by all of a user's clusters. */
 const leftBehind = async () =>
   (await readdir(folder, { recursive: true })).filter(
     path => /[/\\]/.test(path) && !path.includes('ticketcd-ports'),
   )
 
 it(
-  'passes every step whatever the environment names, and leaves nothing behind',
+  'passes every step regardless of the environment, and leaves nothing behind',
   async () => {
     const { status, out, err } = await selfTest(['--json']).ended
     expect({ status, err }).toMatchObject({ status: 0 })
@@ -75,7 +75,7 @@ it.runIf(process.platform === 'linux')(
     const [first] = await once(out, 'line')
     expect(first).toMatch(/^ok +cluster /)
     const { here, outside } = listeningOf(pid)
-    // A terminal sends Ctrl+C to the whole process group.
+    // A console sends Ctrl+C to the whole process group.
     process.kill(-pid, 'SIGINT')
     expect(await ended).toMatchObject({ status: 130, err: ['The self-test was interrupted.'] })
     expect([here > 0, outside]).toEqual([true, 0])
@@ -86,7 +86,7 @@ it.runIf(process.platform === 'linux')(
 )
 
 it.skipIf(process.platform === 'win32')(
-  'stops at the first step that fails, and says why (its broken etcd is a shell script)',
+  'stops at the first failing step and explains why (the broken etcd is a shell script)',
   async () => {
     const etcd = join(folder, 'etcd')
     await writeFile(etcd, '#!/bin/sh\n[ "$1" = --version ] && echo "etcd Version: 3.5.30"\n', { mode: 0o700 })

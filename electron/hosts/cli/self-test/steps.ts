@@ -13,11 +13,14 @@ import type { Io } from '../command'
 import type { SelfTestTill } from './till'
 import { admin, priceMinor, reportedOrders, sellTicket, setUpVenue } from './venue'
 
-/** Each step builds on those before it. It resolves with what it has seen, or throws an error that says what is wrong. */
+/**
+ * Each step builds on the previous ones. It resolves to a description of its result, or throws an error that explains the
+ * failure.
+ */
 export type Steps = Record<string, () => Promise<string>>
 
 const askAgainMs = 100
-/** How far the reporting copy may be behind the cluster, on a busy computer. */
+/** The maximum time that the reporting copy may lag behind the cluster on a busy computer. */
 const reportLagMs = 30_000
 
 export function stepsAt(till: SelfTestTill, io: Io, signal: AbortSignal): Steps {
@@ -98,7 +101,7 @@ export function stepsAt(till: SelfTestTill, io: Io, signal: AbortSignal): Steps 
     },
 
     async restore() {
-      // The backup lacks this sale, so it has to come back from the till's journal.
+      // This sale is not in the backup, so it must be recovered from the till's journal.
       await sell()
       const restoreId = newId()
       await page.rescue.restore({ ...backup, restoreId })

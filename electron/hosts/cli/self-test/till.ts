@@ -4,7 +4,7 @@ import { version } from '../../../../package.json'
 import type { Flags } from '../../launch/flags'
 import { type Launch, launch } from '../../launch/launch'
 
-/** A till without a window, which is called as its pages call it. */
+/** A headless till, called through the same API that its pages use. */
 export interface SelfTestTill {
   readonly dataDir: string
   /** Resolves when the till can sell. */
@@ -13,9 +13,9 @@ export interface SelfTestTill {
   stop(): Promise<void>
 }
 
-/** @param signal once it has aborted, the till does not start any more */
+/** @param signal once aborted, prevents the till from starting */
 export function tillIn(dataDir: string, signal: AbortSignal): SelfTestTill {
-  // These are not parsed from a command line, because the environment could then name a real cluster.
+  // Built directly rather than parsed, so that environment variables cannot point the test at a real cluster.
   const flags: Flags = {
     dataDir,
     cluster: { endpoints: [] },
@@ -50,7 +50,7 @@ export function tillIn(dataDir: string, signal: AbortSignal): SelfTestTill {
       }
     },
     async stop() {
-      // A launch that failed has left nothing to close, and `start` has reported why.
+      // A failed launch leaves nothing to close, and `start` has already reported the error.
       stopping ??= launching?.then(
         launched => launched.close(),
         () => {},

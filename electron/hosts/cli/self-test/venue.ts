@@ -39,7 +39,7 @@ export async function sellTicket(page: TerminalClient) {
   return (await page.selling.commit({ ...sale, payments })).order
 }
 
-/** The orders in the report of that name. */
+/** The orders listed in the `orders` report. */
 export async function reportedOrders(page: TerminalClient) {
   const filter = { from: daysFromNow(-2).slice(0, 10), until: daysFromNow(1).slice(0, 10) }
   const [answer] = await page.reports.read([{ names: ['orders'], filter }])

@@ -4,23 +4,23 @@ import type { CliCommand, Invocation } from '../command'
 export interface TransferKind {
   import: Pick<CliCommand, 'help' | 'options'> & { run(path: string, invocation: Invocation): Promise<Imported> }
   export: Pick<CliCommand, 'help'> & {
-    /** Whether an ID stands before the FILE. */
+    /** Whether an ID argument precedes FILE. */
     takesId: boolean
     run(target: { id: string; path: string }, invocation: Invocation): Promise<TransferOutcome>
   }
 }
 
 export interface TransferOutcome {
-  /** For people. */
+  /** Human-readable output. */
   lines: string[]
-  /** For programs: the fields of the last line after `kind`. */
+  /** Machine-readable output: the fields that follow `kind` in the last line. */
   result: { ok: boolean; [field: string]: unknown }
 }
 
-/** `read` counts the things in the file: those that are `rejected`, and those that are or would be `written`. */
+/** `read` counts the items in the file, both those `rejected` and those that are or would be `written`. */
 export interface Imported extends TransferOutcome {
   result: TransferOutcome['result'] & { read: number; written: number; rejected: number }
 }
 
-/** A terminal would carry out the control characters of a file's text. */
+/** Replaces control characters in text from a file, so that the console does not interpret them. */
 export const harmless = (text: string): string => text.replace(/\p{Cc}/gu, '?')

@@ -33,7 +33,7 @@ async function run(...args: string[]) {
 const imported = (path: string, ...flags: string[]) => run('import', path, '--as', 'plan', ...flags)
 const rows = 'Section,Row,First,Last,Zone\nStalls,A,1,10,Front\nCircle,A,1,4,Back\n'
 
-it('tries a file without a cluster, and writes nothing', async () => {
+it('previews a file without a cluster, and writes nothing', async () => {
   const path = await saved('studio.csv', `${rows}Circle,A,4,4,Back`)
   const { status, out } = await answerOf([
     'import',
@@ -84,7 +84,7 @@ it('publishes a new hall, and its next version with the same ids', async () => {
   expect(await stallsIn('2.csv')).toEqual(await stallsIn('1.csv'))
 })
 
-it('brings an exported plan back as another layout, from either format', async () => {
+it('re-imports an exported plan as another layout, from either format', async () => {
   await publishPlan((await venue.start()).halls, gridPlan({ rows: 2, seats: 3 }))
   for (const name of ['a.csv', 'a.json']) {
     expect((await run('export', 'plan', 'main/usual', join(folder, name))).last).toMatchObject({
@@ -102,7 +102,7 @@ it('brings an exported plan back as another layout, from either format', async (
   })
 })
 
-it('leaves a draft and says why, if the plan is unfit or lines were rejected', async () => {
+it('leaves a draft and explains why if the plan is invalid or lines were rejected', async () => {
   const path = await saved('Studio.csv', `${rows}Circle,B,one,4,Back`)
   const draft = await imported(path, '--capacity', '12')
   expect(draft).toMatchObject({ status: 1, last: { rejected: 1, version: 1, state: 'draft', ok: false } })
@@ -113,7 +113,7 @@ it('leaves a draft and says why, if the plan is unfit or lines were rejected', a
   expect(published).toMatchObject({ status: 0, last: { version: 1, state: 'published' } })
 })
 
-it('does not replace a manager’s draft unless it is told to', async () => {
+it('replaces a manager’s draft only on request', async () => {
   const { halls } = await venue.start()
   const plan = gridPlan({ rows: 1, seats: 2 })
   const { hallId, layoutId } = await publishPlan(halls, plan)
@@ -134,7 +134,7 @@ it('does not replace a manager’s draft unless it is told to', async () => {
   expect((await imported(path, '--take-over')).last).toMatchObject({ version: 2, ok: true })
 })
 
-it('leaves a draft in a venue that is not set up, and says what is missing', async () => {
+it('leaves a draft in a venue that is not set up, and reports what is missing', async () => {
   const answer = await imported(await saved('a.csv', rows), '--namespace', venue.cluster.freshNamespace())
   expect(answer).toMatchObject({
     status: 1,
@@ -143,7 +143,7 @@ it('leaves a draft in a venue that is not set up, and says what is missing', asy
   })
 })
 
-it('leaves a draft of a plan that older tills would sell wrongly', async () => {
+it('leaves a plan as a draft if older tills would sell it incorrectly', async () => {
   const plan = gridPlan({
     rows: 1,
     seats: 2,
@@ -156,7 +156,7 @@ it('leaves a draft of a plan that older tills would sell wrongly', async () => {
   })
 })
 
-it('refuses a file of 1 GB and a missing one, and still ends with its line', async () => {
+it('rejects a 1 GB file and a missing file, and still prints its result line', async () => {
   const path = await saved('huge.csv', rows)
   await truncate(path, 1e9)
   expect(await imported(path)).toMatchObject({
@@ -184,7 +184,7 @@ it.each([
   })
 })
 
-it('shows the seats as a trial understood them, and waits for the meaning of an unknown kind', async () => {
+it('previews how the seats were interpreted, and asks what an unknown kind means', async () => {
   const path = await saved('kinds.csv', 'Row,Seat,Type,Price\nAA,1,W/C,£25\nAA,2,Sofa,25.00\nA-B,1-4,,25')
   const trial = (...more: string[]) => answerOf(['import', path, '--as', 'plan', '--trial', ...more])
   expect(await trial()).toMatchObject({ status: 1 })
@@ -195,7 +195,7 @@ it('shows the seats as a trial understood them, and waits for the meaning of an 
   )
 })
 
-it('asks which day 7/4/2024 is, shows it in a trial, and imports it as answered', async () => {
+it('asks which date 7/4/2024 means, shows it in the preview, and imports it as answered', async () => {
   const event = { name: 'Gala', location: 'Porto', type: 'magic', date: '7/4/2024 19:30:00', dress: 'black' }
   const ticket = { total_quantity: 9, current_quantity: 9, price: 5 }
   const path = await saved('shop.json', JSON.stringify({ 'event:e': event, 'ticket:e:red': ticket }))

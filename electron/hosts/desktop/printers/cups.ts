@@ -4,10 +4,10 @@ import { platform } from '../../../platform/os'
 import { problemOf, submit } from '../../../platform/os/cups'
 import type { PrintQueue } from '../../../platform/os/model'
 
-/** A printer of Electron's list. Its options are those of CUPS; on Windows they say nothing of its state. */
+/** Converts a printer from Electron's list. Its options come from CUPS; on Windows they do not include its state. */
 export const listed = ({ name, displayName, description, options }: PrinterInfo): PrintQueue => ({
   name,
-  // On Linux, the name that people gave the printer is its description.
+  // On Linux, the user-assigned printer name is in the description.
   label: (platform.name === 'linux' && description) || displayName || name,
   problem: problemOf({ ...options }),
 })
@@ -19,5 +19,5 @@ export const printWithCups: SystemPrinters['print'] = async (name, document, sig
   return submit(name, { title, bytes: await document.pdf(), options }, signal)
 }
 
-/** An office printer asks for other paper when it gets its own size as a custom one. */
+/** An office printer prompts for different paper if its standard size is sent as a custom size. */
 const mediaNames: Record<string, string> = { '210x297': 'A4', '215.9x279.4': 'Letter' }

@@ -3,10 +3,10 @@ import { type WebContents, WebContentsView } from 'electron'
 import type { SystemPrinters } from '../../../application/startup'
 import { PAGE_SCHEME } from '../page-origin'
 
-/** A driver that waits for an answer in a dialog of its own must not hold the till's other papers up for ever. */
+/** A driver waiting on its own dialog must not block the till's other print jobs forever. */
 const patienceMs = 120_000
 
-/** Lends a page that is in no window, so that it neither shows nor keeps the application alive. It runs no scripts. */
+/** Provides a page with no window, so that it is invisible and does not keep the application alive. Scripts are disabled. */
 export async function withHiddenPage<T>(work: (page: WebContents) => Promise<T>): Promise<T> {
   const view = new WebContentsView({
     webPreferences: { partition: 'printing', sandbox: true, javascript: false, spellcheck: false },
@@ -18,7 +18,7 @@ export async function withHiddenPage<T>(work: (page: WebContents) => Promise<T>)
   }
 }
 
-/** Prints through Chromium, which says only whether the system took the job. One job at a time. */
+/** Prints through Chromium, one job at a time. Chromium reports only whether the system accepted the job. */
 export const printAsPage: SystemPrinters['print'] = async (deviceName, document, signal) => {
   const html = await document.html()
   const giveUp = AbortSignal.any([signal, AbortSignal.timeout(patienceMs)])
@@ -45,7 +45,7 @@ export const printAsPage: SystemPrinters['print'] = async (deviceName, document,
 
 const microns = (mm: number) => Math.round(mm * 1_000)
 
-/** Serves the document from memory: it is too long for a `data:` address, and tickets must not lie in a file. */
+/** Serves the document from memory, because it is too long for a `data:` URL and tickets must not be written to disk. */
 async function load(page: WebContents, html: string): Promise<void> {
   const { protocol } = page.session
   const headers = {

@@ -4,7 +4,7 @@ import { askTool } from '../run-tool'
 
 const quoted = (word: string) => JSON.stringify(word).replaceAll('%', '%%')
 
-/** A unit of the user's systemd. */
+/** A systemd user unit. */
 export const autostart: Autostart = {
   entry({ name, node, script, args, environment }, { home }) {
     const units = posix.join(home(), '.config/systemd/user')

@@ -56,7 +56,7 @@ it('lists USB drives, USB hard disks and memory cards, but no built-in, read-onl
   ])
 })
 
-it('answers "unknown" without the mount table or without sysfs', () => {
+it('returns "unknown" without the mount table or without sysfs', () => {
   expect(drivesIn(root)).toBe('unknown')
   writeFileSync(inRoot('proc/self/mounts'), '/dev/sdb1 /mnt/usb vfat rw 0 0\n')
   expect(drivesIn(root)).toBe('unknown')

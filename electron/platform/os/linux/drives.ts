@@ -4,7 +4,7 @@ import type { Drive, OsDrives } from '../model'
 
 export const drives: OsDrives = { removable: async () => drivesIn('/') }
 
-/** Reads only what the kernel keeps in memory, so no disk can make it wait. @param root has `proc`, `sys` and `dev` */
+/** Reads only in-memory kernel data, so it never blocks on a disk. @param root the folder containing `proc`, `sys` and `dev` */
 export function drivesIn(root: string): Drive[] | 'unknown' {
   const table = attempt(() => readFileSync(join(root, 'proc/self/mounts'), 'utf8'))
   const devices = join(root, 'sys/class/block')
@@ -38,7 +38,7 @@ function disksOf(device: string): string[] {
   return [existsSync(join(folder, 'partition')) ? dirname(folder) : folder]
 }
 
-/** USB hard disks and memory cards in a built-in reader do not call themselves removable. */
+/** USB hard disks and memory cards in a built-in reader are not flagged as removable. */
 function isRemovable(disk: string): boolean {
   const attribute = (name: string) => attempt(() => readFileSync(join(disk, name), 'utf8').trim())
   return attribute('removable') === '1' || /\/usb\d+\//.test(disk) || attribute('device/type') === 'SD'

@@ -11,7 +11,7 @@ export const processes: Processes = {
       const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
       // A zombie has ended; its parent just has not reaped it yet.
       if (fields[0] === 'Z' || fields[0] === 'X') return 'ended'
-      // Ticks count from the boot, so they alone could match after a restart of the computer.
+      // Ticks are counted from boot, so on their own they could match a different process after a reboot.
       const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8')
       return { startedAt: `${boot.trim()}:${fields[19]}` }
     } catch (error) {
@@ -24,7 +24,7 @@ export const processes: Processes = {
     const sockets = await socketsOf(port)
     const pids = sockets.size === 0 ? [] : (await readdir('/proc')).filter(entry => /^\d+$/.test(entry))
     for (const pid of pids) {
-      // Other people's processes do not show their files; a process may be gone by now.
+      // Other users' processes do not expose their files, and a process may have exited by now.
       for (const descriptor of await readdir(`/proc/${pid}/fd`).catch(() => [])) {
         if (!sockets.has(await readlink(`/proc/${pid}/fd/${descriptor}`).catch(() => ''))) continue
         const name = await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => undefined)

@@ -20,6 +20,6 @@ export const autostart: Autostart = {
 `,
     }
   },
-  // Only an administrator can start a program earlier.
+  // Starting a program before sign-in requires an administrator.
   async allowBeforeSignIn() {},
 }

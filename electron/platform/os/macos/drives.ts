@@ -2,7 +2,7 @@ import type { Drive, OsDrives } from '../model'
 import { askTool } from '../run-tool'
 
 export const drives: OsDrives = {
-  // Unlike a look into /Volumes, the mount table does not wait for a network share that has gone.
+  // Unlike listing /Volumes, reading the mount table does not hang on a disconnected network share.
   async removable() {
     const table = await askTool('/sbin/mount')
     return table ? drivesIn(table) : 'unknown'

@@ -18,7 +18,7 @@ const shellLinkInterface = '{000214F9-0000-0000-C000-000000000046}'
 const fileInterface = '{0000010B-0000-0000-C000-000000000046}'
 const [inProcess, minimised] = [1, 7]
 
-/** Each method's place in its interface, and its parameters. */
+/** Each method's index in its interface, and its parameters. */
 const methods = {
   QueryInterface: [0, 'void *face, _Out_ void **found'],
   SetShowCmd: [15, 'int how'],

@@ -4,12 +4,15 @@ import { startMenu } from './locations'
 
 const { dirname, join } = win32
 
-/** A quote would let the rest of the line run as a command. No path has one, and the PATH means the same without. */
+/**
+ * Strips quotes, which would let the rest of the line run as a command. Paths cannot contain them, and PATH works the
+ * same without them.
+ */
 const quoted = (text: string) => `"${text.replaceAll('"', '').replaceAll('%', '%%')}"`
 /** A backslash before the closing quote, as in `E:\`, would escape it. */
 const argument = (word: string) => quoted(word.replace(/\\+$/, '$&$&'))
 
-/** A batch file in the Startup folder. Its console closes at once, and it deletes itself when the program is gone. */
+/** A batch file in the Startup folder. Its console closes immediately, and it deletes itself if the program has been removed. */
 export const autostart: Autostart = {
   entry({ name, node, script, args, environment }, user) {
     const lines = [
@@ -25,6 +28,6 @@ export const autostart: Autostart = {
       text: `${lines.join('\r\n')}\r\n`,
     }
   },
-  // That takes an administrator, so the installer adds a task that runs these files at boot.
+  // This requires an administrator, so the installer adds a task that runs these files at boot.
   async allowBeforeSignIn() {},
 }

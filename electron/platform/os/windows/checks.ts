@@ -17,7 +17,7 @@ export const checks: OsChecks = {
     if (switches.every(isOn => isOn === 0)) return 'open'
     const rules = serviceTexts(`${policy}\\FirewallRules`)
     if (rules === undefined) return 'unknown'
-    // A rule reads like `v2.30|Action=Allow|Active=TRUE|Dir=In|App=C:\…|`. One that blocks outranks those that allow.
+    // A rule looks like `v2.30|Action=Allow|Active=TRUE|Dir=In|App=C:\…|`. Block rules take precedence over allow rules.
     const wanted = ['active=true', 'dir=in', `app=${program.toLowerCase()}`]
     const ours = rules
       .map(rule => rule.toLowerCase().split('|'))

@@ -42,7 +42,7 @@ export const drives: OsDrives = {
   },
 }
 
-/** Windows calls a USB hard disk "fixed", so only its bus tells it from a built-in one. */
+/** Windows reports a USB hard disk as "fixed", so only its bus type distinguishes it from a built-in disk. */
 async function isRemovable(drive: string): Promise<boolean> {
   if (drive === process.env.SystemDrive?.toUpperCase()) return false
   const type = await getDriveType.async(`${drive}\\`)
@@ -50,7 +50,7 @@ async function isRemovable(drive: string): Promise<boolean> {
 }
 
 async function busOf(drive: string): Promise<number | undefined> {
-  // Opening a volume without read or write access needs no administrator.
+  // Opening a volume without read or write access does not require administrator rights.
   const device = await createFile.async(`\\\\.\\${drive}`, 0, shareReadAndWrite, null, openExisting, 0, 0)
   if (device === invalidHandle) return undefined
   try {

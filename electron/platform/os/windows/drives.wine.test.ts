@@ -46,7 +46,7 @@ describeOnWindows('drives and paths on Windows', windows => {
     }
   })
 
-  it('says that the drive of the data folder is missing', async () => {
+  it('reports that the data folder’s drive is missing', async () => {
     const { stderr } = await windows.run(windows.command('--headless', '--data-dir', 'Q:\\Till'))
     expect(stderr).toMatch(/^The data folder Q:\\Till cannot be used/m)
   })

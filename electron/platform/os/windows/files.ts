@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Files } from '../model'
 
-/** Virus scanners, search indexers and backup programs usually let go within a second or two. */
+/** Virus scanners, search indexers and backup programs usually release a file within a second or two. */
 const releasedWithinMs = 10_000
 
 /**
- * Windows answers "sharing violation" (`EBUSY`) for a file that is open. But it answers "access denied" (`EPERM`) for
- * replacing such a file, for moving a folder with one, and for one that is being deleted.
+ * Windows returns "sharing violation" (`EBUSY`) for an open file. However, it returns "access denied" (`EPERM`) when
+ * replacing an open file, moving a folder that contains one, or accessing a file that is being deleted.
  */
 function mayBeHeld({ code, syscall = '' }: NodeJS.ErrnoException): boolean {
   if (code === 'EPERM' || code === 'EACCES') return ['rename', 'unlink', 'rmdir'].includes(syscall)

@@ -1,11 +1,11 @@
 import { createRequire } from 'node:module'
 import type Koffi from 'koffi'
 
-/** The library that calls into Windows. It is loaded at its first use, so other systems never load it. */
+/** The library for calling Windows APIs. It is loaded on first use, so other systems never load it. */
 export const koffi = (): typeof Koffi => createRequire(import.meta.url)('koffi')
 
 /**
- * A function of one of Windows' libraries, which is looked up at its first call.
+ * Binds a function in a Windows library, resolving it on the first call.
  * @param declaration in C, with Koffi's type names. A `Buffer` can be passed for any pointer
  */
 export function native<Result = number>(library: string, declaration: string) {
@@ -21,9 +21,9 @@ export function native<Result = number>(library: string, declaration: string) {
 }
 
 /**
- * Calls a function that fills a buffer, again with a larger one for as long as it asks for that.
- * @param fill gets the buffer and its size, in which it leaves the size that it needs; returns zero for success
- * @returns undefined if it fails
+ * Calls a function that fills a buffer, retrying with a larger buffer until the result fits.
+ * @param fill receives the buffer and its size, overwrites the size with the size required, and returns zero on success
+ * @returns undefined on failure
  */
 export function filled(fill: (buffer: Buffer, size: [number]) => number): Buffer | undefined {
   for (let bytes = 4_096; ; ) {

@@ -6,7 +6,7 @@ const onShare = /^[\\/]{2}[^\\/]+[\\/]+[^\\/]/
 
 export const paths: Paths = {
   read(text) {
-    // To Windows, `E:` is the current folder on that drive. People mean the drive.
+    // Windows reads `E:` as the current folder on that drive, but users mean its root.
     if (/^[a-z]:$/i.test(text)) return { path: `${text}\\` }
     if (onDrive.test(text) || onShare.test(text)) return { path: win32.normalize(text) }
     // Windows would look for `/media/stick` on the current drive.

@@ -25,7 +25,7 @@ export const printers: Printers = {
     if (!portNames.windows.test(name)) throw new Error(`${name} is not a printer port`)
     const isSerial = /^COM/i.test(name)
     const access = isSerial ? mayReadAndWrite : mayWrite
-    // The prefix names a device, and never a file.
+    // This prefix always refers to a device, never a file.
     const port = await createFile(`\\\\.\\${name}`, access, 0, null, openExisting, 0, null)
     if (port === invalidHandle) throw new Error(`${name} is missing or in use`)
     if (isSerial) await applyPortSettings(name, port)
@@ -41,7 +41,7 @@ export const printers: Printers = {
   },
 }
 
-/** Windows does not apply the speed that is set in Device Manager by itself. A virtual port may have no settings. */
+/** Windows does not automatically apply the speed set in Device Manager. A virtual port may have no settings. */
 async function applyPortSettings(name: string, port: number): Promise<void> {
   const config = Buffer.alloc(1_024)
   const size = [config.length]

@@ -15,7 +15,7 @@ const processInformation = 5
 const entry = { next: 0, threads: 4, createdAt: 32, nameBytes: 56, name: 64, pid: 80 }
 
 const [ipv4, socketsWithPid] = [2, 5]
-/** Offsets in MIB_TCPROW_OWNER_PID. The rows follow their count. */
+/** Offsets in MIB_TCPROW_OWNER_PID. The rows come after a row count. */
 const row = { port: 8, pid: 20, size: 24 }
 
 /** Reads the list of all processes. Unlike opening a process, this needs no rights over it. */

@@ -1,4 +1,4 @@
-/** Reads the settings of Windows' services. The registry is the same in every language, unlike what its tools print. */
+/** Reads the settings of Windows services. Unlike the output of Windows tools, the registry is not localised. */
 
 import { filled, native } from './native'
 

@@ -1,7 +1,7 @@
 /**
- * A worker thread that tells its process of a logoff or a shutdown. Windows announces those only to windows, so it makes
- * an invisible one. Windows kills the process as soon as that window has answered, so this thread withholds the answer
- * while the main thread shuts down.
+ * A worker thread that notifies its process of a logoff or shutdown. Windows sends these notifications only to windows,
+ * so the thread creates a hidden one. Windows kills the process as soon as that window responds, so the thread delays its
+ * response while the main thread shuts down.
  */
 
 import { parentPort } from 'node:worker_threads'
@@ -32,7 +32,10 @@ const setShutdownOrder = native(
 
 const endSession = 0x16
 const procedureIndex = -4
-/** The highest level for applications: this process is asked before its children, such as etcd, are killed. */
+/**
+ * The highest shutdown level for applications, so that this process is notified before its children, such as etcd, are
+ * killed.
+ */
 const firstToEnd = 0x3ff
 const endsWithinMs = 20_000
 
@@ -50,7 +53,7 @@ setProcedure(window, procedureIndex, koffi().register(onMessage, koffi().pointer
 setShutdownOrder(firstToEnd, 0)
 process.once('exit', () => destroyWindow(window))
 
-// A thread that waited inside Windows for its messages would keep the process from exiting.
+// Poll, because a thread blocked in Windows waiting for messages would keep the process from exiting.
 const message = Buffer.alloc(48)
 setInterval(() => {
   while (peekMessage(message, null, 0, 0, 1));

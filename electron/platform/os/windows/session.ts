@@ -14,7 +14,7 @@ const setExecutionState = native('kernel32', 'uint32 __stdcall SetThreadExecutio
 const [errorIcon, inForeground] = [0x10, 0x1_0000]
 const [continuous, systemRequired] = [0x8000_0000, 0x1]
 
-/** The execution state belongs to the thread, so all of its locks share it. */
+/** The execution state is per thread, so all wake locks share it. */
 const wakeLocks = new Set<object>()
 const applyWakeLocks = () => setExecutionState(continuous + (wakeLocks.size > 0 ? systemRequired : 0))
 
@@ -30,7 +30,7 @@ export const session: DesktopSession = {
     const command = childCommand('session-watch', import.meta.dirname)
     new Worker(command.at(-1) ?? '', { execArgv: command.slice(0, -1) })
       .once('message', () => end())
-      // Without the watch, a logoff counts as a crash, which loses nothing.
+      // Without the watcher, a logoff behaves like a crash, which loses no data.
       .on('error', error => process.emitWarning(`A logoff will not be noticed: ${error.message}`))
       .unref()
   },

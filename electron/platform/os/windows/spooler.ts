@@ -27,7 +27,7 @@ const worksOffline = 0x400
 /** Sizes and offsets in PRINTER_INFO_4, PRINTER_INFO_2 and JOB_INFO_1 on a 64-bit system. */
 const layout = { listEntry: 24, printerAttributes: 104, printerStatus: 124, jobStatus: 56 }
 
-/** PRINTER_STATUS_ flags. The first row that matches decides. */
+/** PRINTER_STATUS_ flags. The first match wins. */
 const queueProblems: [number, QueueProblem][] = [
   [0x4, 'refused'], // PENDING_DELETION
   [0x1, 'stopped'], // PAUSED
@@ -36,7 +36,7 @@ const queueProblems: [number, QueueProblem][] = [
   [0x40_0000, 'cover-open'], // DOOR_OPEN
   [0x2 | 0x8 | 0x40 | 0x10_0000, 'fault'], // ERROR, PAPER_JAM, PAPER_PROBLEM, USER_INTERVENTION
 ]
-/** JOB_STATUS_ flags. A job that has been printed is deleted too. */
+/** JOB_STATUS_ flags. A printed job is also flagged as deleted. */
 const jobStates: [number, JobState][] = [
   [0x80 | 0x1000, 'printed'], // PRINTED, COMPLETE
   [0x4 | 0x100, 'cancelled'], // DELETING, DELETED
@@ -50,7 +50,7 @@ const meaningOf = <T>(status: number, rows: [number, T][]) => rows.find(([flags]
 
 let last: Promise<unknown> = Promise.resolve()
 
-/** One piece of work at a time: calls that hang must not use up the threads that also write the till's files. */
+/** Runs one operation at a time, so that hung calls cannot exhaust the threads that also write the till's files. */
 function inTurn<T>(work: () => Promise<T>): Promise<T> {
   const done = last.then(work)
   last = done.catch(() => {})
@@ -65,7 +65,7 @@ const withQueue = <T>(name: string, work: (printer: number) => Promise<T>) =>
     return work(opened[0]).finally(() => closePrinter(opened[0]))
   })
 
-/** Calls a function that fills a buffer, again with a larger one if it asks for that. @returns undefined if it fails */
+/** Calls a function that fills a buffer, retrying with a larger buffer if needed. @returns undefined on failure */
 async function read(fill: (buffer: Buffer, size: number, needed: [number]) => Promise<number>) {
   for (let size = 16_384; ; ) {
     const buffer = Buffer.alloc(size)
@@ -76,7 +76,7 @@ async function read(fill: (buffer: Buffer, size: number, needed: [number]) => Pr
   }
 }
 
-/** @returns undefined if the spooler does not say */
+/** @returns undefined if the spooler returns no information */
 async function readQueue(printer: number): Promise<Pick<PrintQueue, 'problem'> | undefined> {
   const info = await read((...buffer) => getPrinter(printer, 2, ...buffer))
   if (!info) return undefined

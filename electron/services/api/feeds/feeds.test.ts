@@ -36,13 +36,13 @@ const postponed = { start: '2030-06-01T19:30:00.000Z', rescheduled: { from: star
 const readBack = (entry: Announced) =>
   new ICAL.Event(ICAL.Component.fromString(calendarOf([entry], start, venue)).getAllSubcomponents()[0])
 
-it('keeps a name one value of the calendar, in lines of at most 75 bytes', () => {
+it('escapes a name as a single calendar value, in lines of at most 75 bytes', () => {
   const lines = calendarOf([night()], start, name).split('\r\n')
   expect(Math.max(...lines.map(line => Buffer.byteLength(line)))).toBeLessThanOrEqual(75)
   expect(readBack(night()).summary).toBe(name.replaceAll('\r', ''))
 })
 
-it('gives a calendar’s entry its street, and three hours unless the event has an end', () => {
+it('includes the street in a calendar entry, and defaults to three hours if the event has no end time', () => {
   const { location, startDate, duration } = readBack(night())
   expect([location, startDate.toJSDate().toISOString(), `${duration}`]).toEqual([
     'Hall, 1 Quay, Cork',
@@ -52,7 +52,7 @@ it('gives a calendar’s entry its street, and three hours unless the event has 
   expect(`${readBack(night({ end: '2030-05-03T19:30:00Z' })).duration}`).toBe('P2D')
 })
 
-it('replaces a calendar’s entry at a postponement, and again at a cancellation', () => {
+it('replaces a calendar entry on postponement, and again on cancellation', () => {
   const entries = [night(), night(postponed), night({ ...postponed, status: 'cancelled' })].map(readBack)
   expect(entries.map(one => [one.uid, one.sequence, one.component.getFirstPropertyValue('status')])).toEqual([
     ['night@house.ticketcd', 0, 'CONFIRMED'],
@@ -61,7 +61,7 @@ it('replaces a calendar’s entry at a postponement, and again at a cancellation
   ])
 })
 
-it('gives structured data that can stand in a script element, with the fee, and no price that needs a proof', () => {
+it('produces structured data that is safe in a script element, includes the fee, and omits prices that need proof of eligibility', () => {
   const text = structuredDataOf([night()], venue)
   expect(text).not.toContain('<')
   expect(JSON.parse(text)['@graph']).toMatchObject([
@@ -69,13 +69,13 @@ it('gives structured data that can stand in a script element, with the fee, and 
   ])
 })
 
-it('calls a postponed event rescheduled, and names its earlier start', () => {
+it('marks a postponed event as rescheduled, with its previous start time', () => {
   expect(JSON.parse(structuredDataOf([night(postponed)], venue))['@graph']).toMatchObject([
     { eventStatus: 'https://schema.org/EventRescheduled', previousStartDate: start },
   ])
 })
 
-it('calls an offer sold out when its ticket type is, although the event has places left', () => {
+it('marks an offer as sold out when its ticket type is, even if the event has places left', () => {
   const ticketTypes = night().ticketTypes.flatMap(type => [type, { ...type, isSoldOut: true }])
   expect(
     JSON.parse(structuredDataOf([{ ...night(), ticketTypes }], venue))['@graph'][0].offers,
@@ -90,7 +90,7 @@ it.each([
   ['JPY', '.', `"'=SUM(A1.A2), ""x""",2,1250,0,0,-1250,JPY`],
   ['EUR', ',', `"'=SUM(A1.A2), ""x""";2;12,50;0,00;0,00;-12,50;EUR`],
 ])(
-  'keeps a formula text in the sales, and gives %s its decimals after “%s”',
+  'escapes formulas in the sales feed, and writes the decimals of %s after “%s”',
   (currency, decimalMark, line) => {
     const rows = [['=SUM(A1.A2), "x"', 2, 1_250, 0, 0, -1_250]]
     expect(salesLines('by-event-type', { currency, rows }, { decimalMark, timeZone: 'UTC' })).toBe(
@@ -99,7 +99,7 @@ it.each([
   },
 )
 
-it('adds the start on the venue’s clock and the share in per cent after the other columns', () => {
+it('appends the local start time and the percentage after the other columns', () => {
   const values: Record<string, string | number> = { starts: start, sold: 1 / 12 }
   const rows = [columnsOf('by-event').map(({ key }) => values[key] ?? null)]
   expect(
@@ -107,13 +107,13 @@ it('adds the start on the venue’s clock and the share in per cent after the ot
   ).toMatch(/^;;2030-05-01T19:30:00.000Z;+0,083+;EUR;2030-05-01 21:30;8,3\r\n$/)
 })
 
-it('keeps the currency of the sales by ticket type in the tenth column, where 0.10.0 had it', () => {
+it('keeps the currency in the tenth column of sales by ticket type, as in 0.10.0', () => {
   const rows = [['key', 'Night', 'Hall', 'Adult', 1, 0, 0, 0, 0, 'night', start]]
   const line = salesLines('by-ticket-type', { currency: 'EUR', rows }, { decimalMark: '.', timeZone: 'UTC' })
   expect(line.trim().split(',').slice(9)).toEqual(['EUR', 'night', start, '2030-05-01 19:30'])
 })
 
-it('reads many orders in periods that leave out no day, and have none twice', () => {
+it('reads many orders in periods with no gaps or overlaps', () => {
   const days = [
     ['2030-02-26', 6_000],
     ['2030-03-01', 10],

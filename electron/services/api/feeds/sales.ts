@@ -12,9 +12,9 @@ import type { Warehouse } from '../../../data/warehouse'
 
 type SalesFeedWarehouse = Pick<Warehouse, 'read' | 'state' | 'changed'>
 
-/** How long a call waits for the reporting copy, which is opened at its first use. */
+/** How long a call waits for the reporting copy, which is opened on first use. */
 const patienceMs = 30_000
-/** Orders are read in periods of about so many tickets, so that the cashier's calls get their turn between them. */
+/** Orders are read in periods of about this many tickets, so that the cashier's calls can run in between. */
 const ticketsAtOnce = 5_000
 
 /** A report of the sales up to `revision` as CSV, with the rows of every currency. */
@@ -55,7 +55,7 @@ async function reached(warehouse: SalesFeedWarehouse, revision: number): Promise
 
 type SalesFeedPeriod = Pick<ReportFilter, 'from' | 'until'>
 
-/** Cuts a period into shorter ones that leave out no day. @param days its rows of the report `by-day` */
+/** Splits a period into shorter ones with no gaps. @param days the period's rows from the `by-day` report */
 export function periodsOf({ from, until }: SalesFeedPeriod, days: readonly ReportValue[][]): SalesFeedPeriod[] {
   const starts = [from]
   let tickets = 0
@@ -73,13 +73,13 @@ export function periodsOf({ from, until }: SalesFeedPeriod, days: readonly Repor
 interface FileColumn {
   key: string
   kind: ReportColumnKind | 'currency' | 'local' | 'percent'
-  /** Where its value stands in a row of the report. */
+  /** The index of the column's value in a report row. */
   at: number
 }
 
 /**
- * The currency follows the report's last figure, and further columns come after it, so programs find each where it
- * was. The last ones repeat instants and shares as people read them.
+ * The currency comes right after the report's last figure, and newer columns are appended so that existing ones keep
+ * their positions. The last columns repeat timestamps and shares in human-readable form.
  */
 function fileColumnsOf(name: ReportName): FileColumn[] {
   const own: FileColumn[] = columnsOf(name)

@@ -7,13 +7,13 @@ import { withFeeMinor } from '#shared/selling/charges'
 
 const schema = 'https://schema.org'
 
-/** An event as the feeds tell of it. */
+/** An event as it appears in the feeds. */
 export interface Announced extends CalendarEntry {
   feeMinor: number
   ticketTypes: Omit<OfferedType, 'left'>[]
 }
 
-/** The programme as JSON-LD. It has no `<`, so it can stand in a web page's script element as it is. */
+/** The programme as JSON-LD. It contains no `<`, so it can be embedded in a script element as is. */
 export function structuredDataOf(events: readonly Announced[], venueName: string): string {
   const graph = events.map(announced => {
     const { event, place, url } = announced
@@ -46,7 +46,7 @@ function statusOf({ status, rescheduled }: Event) {
   return { eventStatus: `${schema}/EventScheduled` }
 }
 
-/** The prices that anybody can pay now, alone and without a proof, with the fee. */
+/** The prices, including the fee, that are currently available to an individual without proof of eligibility. */
 function offersOf({ event: { currency }, ticketTypes, feeMinor, url }: Announced) {
   return ticketTypes
     .filter(({ isOnSale }) => isOnSale)

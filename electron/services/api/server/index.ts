@@ -11,7 +11,7 @@ import type { Site } from './site'
 
 export type { Site } from './site'
 
-/** This till's HTTP listener for programs and for the audience. It is off until an admin turns it on. */
+/** This till's HTTP server for API clients and the kiosk. It is off until an admin turns it on. */
 export interface VenueServer extends ObservableState<ServerState>, Service<'venueServer', 'set'> {
   close(): Promise<void>
 }
@@ -19,10 +19,10 @@ export interface VenueServer extends ObservableState<ServerState>, Service<'venu
 /** Called each time the server begins to listen, so that a till without a server loads no site. */
 export type OpenSites = (settings: ServerSettings) => Promise<Site[]>
 
-/** The port may be free by then, or the files readable. */
+/** Retry after this delay, by which time the port may be free or the files readable. */
 const againMs = 10_000
 
-/** Keeps the server as this till's record says, also when the record is changed or restored. */
+/** Keeps the server in sync with this till's record, including when the record is changed or restored. */
 export function keepVenueServer(options: TerminalParts & { openSites: OpenSites }): VenueServer {
   const { terminalId, replica, clock, log, openSites } = options
   const { set: setState, ...told } = toldState<ServerState>({ addresses: [] })

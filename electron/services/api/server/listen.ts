@@ -11,15 +11,15 @@ import { pathOf, type Site } from './site'
 
 export interface ApiListener {
   addresses: string[]
-  /** Ends every connection at once, and then the sites. */
+  /** Closes every connection immediately, and then the sites. */
   close(): Promise<void>
 }
 
-/** A thousand subscribers and their calls fit. More would use up the files that the till may open. */
+/** Enough for a thousand subscribers and their calls. More would exhaust the till's file descriptors. */
 const connectionsMax = 4_000
 const problems: Record<string, ServerProblem> = { EADDRINUSE: 'port-taken', EACCES: 'port-denied' }
 
-/** Listens as the settings say, and passes each request to its site. @returns why it cannot, if so */
+/** Listens according to the settings, and routes each request to its site. @returns the problem, if it cannot listen */
 export async function listen(
   { reach, port, tls }: ServerSettings,
   openSites: () => Promise<Site[]>,
@@ -58,7 +58,10 @@ async function secureServer({ certificateFile, keyFile }: NonNullable<ServerSett
   return createSecureServer({ cert: await readFile(certificateFile), key: await readFile(keyFile) })
 }
 
-/** A site that throws loses that one connection, and the till sells on. @returns how to end all connections */
+/**
+ * If a site throws, only that connection is dropped and the till keeps selling. @returns a function that closes all
+ * connections
+ */
 function serve(server: Server, sites: readonly Site[], log: Log): () => void {
   const sockets = new Set<Socket>()
   const pass = async (request: IncomingMessage, to: (site: Site | undefined) => unknown) => {

@@ -1,12 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 
-/** Something that the venue's server serves, such as the API. It decides itself whom it admits. */
+/** A site on the venue's server, such as the API. Each site does its own access control. */
 export interface Site {
-  /** Whether a path is this site's now. The first site that says so gets the request; without one the answer is 404. */
+  /**
+   * Whether this site currently handles a path. The first matching site gets the request; if none matches, the response
+   * is 404.
+   */
   serves(path: string): boolean
   request(request: IncomingMessage, response: ServerResponse): void | Promise<void>
-  /** A request for a WebSocket. The server destroys the socket when it stops. */
+  /** Handles a WebSocket upgrade request. The server destroys the socket when it stops. */
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void | Promise<void>
   /** Called when the server has stopped, and all connections are gone. */
   close(): void | Promise<void>

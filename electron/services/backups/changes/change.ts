@@ -5,10 +5,10 @@ import { keyspace, kindOf, type RestoreEpoch, type AggregateTraits } from '../..
 import { chainHash } from '../../../data/keyspace/audit-chain'
 import { orderIdIn, orderIn } from '../../orders'
 
-/** A confirmed transaction, as far as it comes back after a restore. */
+/** The parts of a committed transaction that are replayed after a restore. */
 export interface JournalledChange extends Pick<RestoreEpoch, 'houseId' | 'eraId' | 'past'> {
   revision: number
-  /** When the till heard of it. */
+  /** When the till received it. */
   at: string
   writes: JournalledWrite[]
 }
@@ -17,9 +17,9 @@ export interface JournalledWrite {
   key: string
   /** Undefined if the key was deleted. */
   value?: string | undefined
-  /** The `fingerprint` of what the transaction found. A revision would not do: a replay gives the key a new one. */
+  /** The `fingerprint` of the key's previous value. A revision would not work, because a replay gives the key a new one. */
   was?: string | undefined
-  /** It erases a person, and is carried out whatever the key has by now. */
+  /** The write erases a person, and is applied regardless of the key's current value. */
   erases?: true
 }
 
@@ -33,22 +33,22 @@ export function positionOf(changeId: string): ChangePosition {
   return { eraId, revision: Number(revision) }
 }
 
-/** Whether a change is a part of the history that led to this restore epoch, or of the restore epoch itself. */
+/** Whether a change belongs to this restore epoch or to the history that led to it. */
 export const isPartOf = (
   restoreEpoch: Pick<RestoreEpoch, 'eraId' | 'past'>,
   { eraId, revision }: ChangePosition,
 ): boolean => eraId === restoreEpoch.eraId || revision <= (restoreEpoch.past[eraId] ?? 0)
 
-/** A later release's kind comes back only in the safest way. */
+/** A key kind from a later release defaults to the safest recovery mode. */
 export const comesBack = (key: string): AggregateTraits['comesBack'] => kindOf(key)?.traits.comesBack ?? 'with-trail'
 
-/** A key's value as a journal sees it: a place that is only held counts as free. */
+/** A key's value for journalling purposes: a place that is only held counts as available. */
 export function lasting(key: string, state: KeyWrite['now']): string | undefined {
   if (comesBack(key) === 'never') return undefined
   return state?.leaseId === undefined || kindOf(key)?.traits.onLease ? state?.value : undefined
 }
 
-/** An erasure takes these fields out of an order, also in the journals, so its fingerprint leaves them out. */
+/** An erasure removes these fields from an order, including in the journals, so the fingerprint excludes them. */
 const erasable = new Set(['buyer', 'customerName', 'customerPhone', 'note', 'guestOf', 'erasedAt'])
 
 export const holdsOrder = (key: string): boolean =>
@@ -67,7 +67,7 @@ function hashWithoutNames(value: string): string | undefined {
   }
 }
 
-/** @returns undefined for a transaction that has changed nothing lasting */
+/** @returns undefined if the transaction made no persistent change */
 export function changeOf(
   restoreEpoch: RestoreEpoch,
   revision: number,
@@ -88,17 +88,17 @@ export function changeOf(
   return { houseId, eraId, past, revision, at, writes }
 }
 
-/** What a replay has deleted for an erasure, also where it found nothing. Another backup may have those keys. */
+/** The keys that a replay deleted for an erasure, including those that did not exist. Another backup may contain them. */
 const erasingIn = (written: readonly KeyWrite[]): JournalledWrite[] =>
   valuesOf({ writes: written.map(({ key, now }) => ({ key, value: now?.value })) }, keyspace.stamp)
     .flatMap(({ erased = [] }) => erased)
     .map(write => ({ ...write, erases: true }))
 
-/** The ids of the changes that this one has replayed, also through earlier replays. */
+/** The ids of the changes that this one replayed, directly or through earlier replays. */
 export const originalsOf = ({ writes }: JournalledChange): string[] =>
   writes.flatMap(({ key }) => keyspace.recovered.parts(key) ?? [])
 
-/** The readable values that a change has put under keys of one kind. */
+/** The readable values that a change wrote to keys of one kind. */
 export function valuesOf<Value>(
   { writes }: Pick<JournalledChange, 'writes'>,
   kind: { prefix(): string; decode(text: string): { ok: true; value: Value } | { ok: false } },
@@ -113,8 +113,8 @@ export const ordersOf = ({ writes }: JournalledChange): Order[] =>
   writes.flatMap(({ key, value }) => (value && orderIdIn(key) && orderIn({ value })) || [])
 
 /**
- * The order of a replay. The history that led to the newest restore epoch comes first, by revision. What an earlier
- * restore left behind follows it, so that it cannot push aside what was done since.
+ * Sorts changes for replay. The history leading to the newest restore epoch comes first, by revision. Changes left behind
+ * by an earlier restore come after it, so that they cannot override newer work.
  */
 export function inReplayOrder(changes: readonly JournalledChange[]): JournalledChange[] {
   const sorted = changes.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))

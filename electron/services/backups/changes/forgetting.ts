@@ -20,13 +20,13 @@ const { user, email, audit, outbox } = keyspace
 /** Who was erased, according to the cluster and to a journal. */
 export interface Forgotten extends Erased {
   /**
-   * What is left under each erased username. A chosen username keeps no record, and somebody else may take it, so it is
-   * forgotten only up to the changes in `until`.
+   * What remains under each erased username. A user-chosen username keeps no record and can be taken by someone else, so
+   * it is erased only up to the changes in `until`.
    */
   left: Map<string, { record?: string | undefined; until?: JournalEnd[] }>
 }
 
-/** Where a change stands in its own history, and where it was first made. */
+/** A change's position in its own history, and the id of the original change. */
 type JournalEnd = Pick<JournalledChange, 'eraId' | 'past' | 'revision'> & { origin: string }
 
 const originOf = (change: JournalledChange): string => originalsOf(change).sort()[0] ?? idOf(change)
@@ -36,7 +36,7 @@ function endAt(change: JournalledChange): JournalEnd {
   return { eraId, past, revision, origin: originOf(change) }
 }
 
-/** Ids alone do not tell: the replay of an erasure is newer than all that followed the erasure itself. */
+/** Comparing ids is not enough, because the replay of an erasure is newer than everything that followed the original erasure. */
 const isUpTo = (change: JournalledChange, end: JournalEnd): boolean =>
   originOf(change) <= end.origin || (isPartOf(end, change) && idOf(change) <= idOf(end))
 
@@ -48,7 +48,7 @@ export async function forgottenIn(
   const among = { usernames: new Set<string>(), orderIds: new Set<string>() }
   const left: Forgotten['left'] = new Map()
   const nameless = new Set<string>()
-  /** Customers that the cluster has had, each with their last change. One whom it lacks now was erased. */
+  /** Every customer that has existed in the cluster, with their last change. Any that are now missing were erased. */
   const had = new Map<string, JournalEnd>()
   const forgetUpTo = (username: string, end: JournalEnd) =>
     left.set(username, { until: [...(left.get(username)?.until ?? []), end] })
@@ -81,17 +81,17 @@ export async function forgottenIn(
   return { moment, left, usernames: new Set(forGood), orderIds: new Set([...orderIds, ...nameless]) }
 }
 
-/** The username, or for an order's email its id, that a personal key belongs to. */
+/** The username that a personal key belongs to, or the order id for an order's email. */
 function ownerOf(key: string): string | undefined {
   const { kind, parts = [] } = kindAndParts(key) ?? {}
   if (kind === outbox) return parts[2]
   return kind === user || kind?.traits.person === 'in-key' ? parts[0] : undefined
 }
 
-/** The key of a write that frees an erased person's address without naming it. `was` tells whose address it is. */
+/** The key for a write that releases an erased person's address without containing it. `was` identifies the owner. */
 export const someAddress = email.prefix()
 
-/** A change without the data of erased people. It can still be replayed, onto a backup from any time. */
+/** Strips the data of erased people from a change. The result can still be replayed onto a backup from any time. */
 export function withoutForgotten<Line extends JournalledChange>(change: Line, forgotten: Forgotten): Line {
   const leftOf = (username = '') => {
     const left = forgotten.left.get(username)
@@ -119,7 +119,7 @@ export function withoutForgotten<Line extends JournalledChange>(change: Line, fo
     if (left && user.parts(key)) return [{ key, value: left.record, erases: true }]
     return [left || forgotten.orderIds.has(owner) ? { key, erases: true } : write]
   })
-  // A replay has a freed address twice: as etcd told it, and as its stamp did.
+  // A replay lists a released address twice: once from etcd's response and once from its stamp.
   const isRepeated = ({ key, was }: JournalledWrite, at: number) =>
     key === someAddress && writes.findIndex(other => other.key === key && other.was === was) < at
   return { ...change, writes: writes.filter((write, at) => !isRepeated(write, at)) }

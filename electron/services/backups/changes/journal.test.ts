@@ -29,7 +29,7 @@ async function revisionsIn(lines: AsyncIterable<JournalledChange>): Promise<numb
   return all
 }
 
-it('drops the days before the oldest backup, and keeps the whole of its own day', async () => {
+it('drops the days before the oldest backup, but keeps that backup’s whole day', async () => {
   const journal = openChangeJournal(newFolder(), 'till', quietLog)
   for (const day of [1, 2, 3]) journal.note(change(day, { at: `2026-03-0${day}T08:00:00Z` }))
   await journal.dropBefore('2026-03-02T20:00:00Z')
@@ -37,7 +37,7 @@ it('drops the days before the oldest backup, and keeps the whole of its own day'
   expect(await revisionsIn(journal.lines())).toEqual([2, 3])
 })
 
-it('writes a change once, and later if the disk refuses it', async () => {
+it('writes a change once, and retries later if the disk write fails', async () => {
   const folder = newFolder()
   writeFileSync(join(folder, 'changes'), '')
   const failed = new Promise<ReturnType<typeof openChangeJournal>>(resolve => {
@@ -55,7 +55,7 @@ it('writes a change once, and later if the disk refuses it', async () => {
   expect(await revisionsIn(openChangeJournal(folder, 'till', quietLog).lines())).toEqual([1, 2])
 })
 
-it('reads on past a file that it cannot read', async () => {
+it('skips an unreadable file and keeps reading', async () => {
   const folder = newFolder()
   mkdirSync(join(folder, 'changes', '2026-02-01.x.command.ndjson'), { recursive: true })
   const journal = openChangeJournal(folder, 'till', quietLog)
@@ -105,7 +105,7 @@ it('writes a change without waiting for a rewrite, and still finds the last one 
   expect(written.includes(`"revision":${last + 1}`)).toBe(true)
 })
 
-it('replays the history of the newest restore epoch before what an earlier restore left behind', () => {
+it('replays the history of the newest restore epoch before changes left behind by an earlier restore', () => {
   const later = { eraId: 'b', past: { a: 9 } }
   const all = [change(10), change(501, later), change(9), change(500, later), change(11), change(8)]
   expect(inReplayOrder(all).map(({ revision }) => revision)).toEqual([8, 9, 500, 501, 10, 11])

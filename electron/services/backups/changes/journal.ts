@@ -10,16 +10,16 @@ import type { Log } from '../../../platform/logging/log'
 import { mkdir, rm } from '../../../platform/os/file-system'
 import { type JournalledChange, idOf } from './change'
 
-/** `watched`: the till's watch had brought all revisions up to this one. */
+/** `watched`: the till's watch had delivered all revisions up to this one. */
 export type ChangeJournalLine = JournalledChange & { watched?: number | undefined }
 
 /** The venue's changes on this computer's disk. Each process and day has its own file. */
 export interface ChangeJournal {
-  /** Nobody waits for the disk. What a full disk refuses stays in memory, and is written with the next line. */
+  /** Does not wait for the disk. If the disk is full, the line stays in memory and is written with the next one. */
   note(line: ChangeJournalLine): void
-  /** Everything that was noted here, also by commands. A change may come twice. */
+  /** Everything journalled on this computer, including by commands. A change may appear twice. */
   lines(): AsyncGenerator<ChangeJournalLine>
-  /** The lines of the till's newest file that has any. */
+  /** The lines of the till's newest non-empty file. */
   lastLines(): AsyncGenerator<ChangeJournalLine>
   rewrite(edit: (line: ChangeJournalLine) => ChangeJournalLine): Promise<void>
   /** Deletes the files of the days before this time. */
@@ -27,7 +27,7 @@ export interface ChangeJournal {
   close(): Promise<void>
 }
 
-/** A till hears of its own transactions twice, by the answer and by its watch, within so many changes. */
+/** A till receives its own transactions twice, in the response and through its watch, at most this many changes apart. */
 const rememberedIds = 5_000
 
 const dayOf = (at: string) => at.slice(0, 10)
@@ -47,7 +47,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
       ? ((await readdir(folder).catch(skipped(folder))) ?? []).filter(name => name.endsWith('.ndjson')).sort()
       : []
 
-  /** One file that cannot be read, such as that of a command which root ran, must not stop a start or a recovery. */
+  /** An unreadable file, such as one written by a command run as root, must not block start-up or recovery. */
   const skipped = (name: string) => (err: unknown) =>
     log.error(
       { 'event.action': 'changes-skipped', 'file.path': name, err },
@@ -113,7 +113,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
     },
     rewrite: edit =>
       upkeep.execute(async () => {
-        // New lines go to a new file meanwhile. If they waited in memory, a crash would lose them.
+        // New lines go to a new file during the rewrite. If they were buffered in memory, a crash would lose them.
         const next = open && (await openFile(open.day).catch(() => undefined))
         const { former, closed } = await queue.execute(async () => {
           const former = open

@@ -16,7 +16,7 @@ function oneStanding() {
   return { orderId: newSale().orderId, wanted: standing(1), expectedMinor, payments: cash(expectedMinor) }
 }
 
-it('journals a sale with the one request that it always took', async () => {
+it('journals a sale without any extra request', async () => {
   const plain = await venue.start('T02')
   const raw = venue.cluster.connection(venue.namespace)
   const recovery = await openRecovery({ ...plain, connection: raw })
@@ -32,7 +32,7 @@ it('journals a sale with the one request that it always took', async () => {
     sold.push(sale.orderId)
     return spies.map(spy => spy.mock.calls.length)
   }
-  // The first sales run beside the reads of a till that has just started.
+  // The first sales overlap with the till's start-up reads.
   await expect.poll(requestsOfSale, { interval: 1_000 }).toEqual([0, 0, 1])
   await recovery.close()
   const noted: string[] = []
@@ -42,7 +42,7 @@ it('journals a sale with the one request that it always took', async () => {
 })
 
 it.runIf(process.platform === 'linux')(
-  'sells while a flush of the journal of changes hangs (needs /proc)',
+  'keeps selling while a flush of the change journal hangs (needs /proc)',
   async () => {
     const recovery = await openRecovery(await venue.start('T02'))
     onTestFinished(() => recovery.close())
@@ -68,7 +68,7 @@ it.runIf(process.platform === 'linux')(
   },
 )
 
-it('notices nodes that have come back with the data of an earlier restore epoch', async () => {
+it('detects nodes that have come back with data from an earlier restore epoch', async () => {
   const recovery = await openRecovery(await venue.start())
   await recovery.untilOver()
   await recovery.close()

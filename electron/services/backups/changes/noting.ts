@@ -7,14 +7,14 @@ const { audit, importRun, stamp } = keyspace
 const marks = [audit, importRun, stamp].map(kind => kind.prefix())
 export const stamping = put(stamp.key('house'), stamp.encode({}))
 
-/** Whether a transaction that puts this key is the application's. */
+/** Whether writing this key marks a transaction as the application's own. */
 export const isOurMark = (key: string): boolean => marks.some(prefix => key.startsWith(prefix))
 
-/** The same transaction with a stamp, if it changes something lasting and has no other mark. */
+/** Adds a stamp to a transaction that makes a persistent change and has no other mark. */
 function stamped(txn: Txn): Txn {
   const writes = writesIn(txn.success)
   const isMarked = writes.some(({ op, key }) => op === 'put' && isOurMark(key))
-  // Without an audit record, a transaction on a basket only holds or frees places.
+  // Without an audit record, a transaction on a basket only holds or releases places.
   const isOfBasket = writes.some(({ key }) => key.startsWith(keyspace.basket.prefix()))
   if (isMarked || isOfBasket || writes.every(({ key }) => comesBack(key) === 'never')) return txn
   const longer = { ...txn, success: [...txn.success, stamping] }
@@ -22,9 +22,9 @@ function stamped(txn: Txn): Txn {
 }
 
 /**
- * The same connection, but it tells `note` of each confirmed transaction. etcd's answer has the former values, so that
- * takes no further request.
- * @param eraNow undefined while the venue keeps no journal of changes
+ * Wraps a connection so that `note` is called for each committed transaction. etcd's response includes the previous
+ * values, so no extra request is needed.
+ * @param restoreEpochNow returns undefined while the venue keeps no change journal
  */
 export function noting(
   connection: Connection,

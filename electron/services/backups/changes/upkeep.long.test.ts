@@ -6,7 +6,7 @@ import { keyspace } from '../../../data/keyspace'
 import { sellSeat } from '../../../tools/testing/restored-trade'
 import { dayMs, startRestoringVenue, untilRecovered } from '../../../tools/testing/restoring-venue'
 
-it('drops the days that the oldest kept backup has, but none of the last eight weeks', async () => {
+it('drops the days covered by the oldest retained backup, but keeps the last eight weeks', async () => {
   await using venue = await startRestoringVenue()
   const days: string[] = []
   for (const [slot, daysAgo] of [100, 70, 40].entries()) {

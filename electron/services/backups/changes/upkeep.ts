@@ -15,7 +15,7 @@ interface UpkeepOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'>
   witness: RevisionWitness
 }
 
-/** Keeps erased people out of the journal of changes, and drops what every kept backup has. */
+/** Removes erased people from the change journal, and drops changes that are in every retained backup. */
 export function journalUpkeep(options: UpkeepOptions): BackgroundJob[] {
   const { replica, clock, ownDir, journal, witness } = options
   return [

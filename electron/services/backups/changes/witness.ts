@@ -7,31 +7,31 @@ import { changeOf, type JournalledWrite } from './change'
 import type { ChangeJournal, ChangeJournalLine } from './journal'
 import { isOurMark } from './noting'
 
-/** How far a till has seen a restore epoch go. A cluster that lacks any of it has gone back. */
+/** How much of a restore epoch a till has seen. A cluster that is missing any of it has been rolled back. */
 export interface WitnessedRevision extends Pick<ChangeJournalLine, 'eraId' | 'past' | 'revision'> {
-  /** The last audit record of a till. Nothing changes or deletes one. */
+  /** A till's last audit record. Audit records are never changed or deleted. */
   record?: JournalledWrite | undefined
 }
 
 /**
- * Writes every till's changes into this till's journal. So a sale outlives the computer that made it, and a lost answer
- * or a crash leaves no gap: the watch goes on where the journal ends.
+ * Writes every till's changes to this till's journal, so that a sale survives the loss of the computer that made it. A
+ * lost response or a crash leaves no gap, because the watch resumes where the journal ends.
  */
 export interface RevisionWitness {
   readonly seen: WitnessedRevision | undefined
-  /** The watch has brought all revisions up to this one. */
+  /** The watch has delivered all revisions up to this one. */
   readonly watched: number
-  /** While the watch stands, the cluster cannot have been replaced. */
+  /** While the watch is connected, the cluster cannot have been replaced. */
   readonly isLive: boolean
   note(restoreEpoch: RestoreEpoch, revision: number, written: readonly KeyWrite[]): void
-  /** Watches this restore epoch, unless it does already. @param newest the cluster's revision */
+  /** Starts watching this restore epoch, if it is not already being watched. @param newest the cluster's revision */
   follow(restoreEpoch: RestoreEpoch, newest: number): Promise<void>
   stop(): void
 }
 
 interface WitnessOptions extends Uses<'connection' | 'clock'> {
   journal: ChangeJournal
-  /** The watch has ended, or the restore epoch's key has changed. */
+  /** Called when the watch ends or the restore epoch's key changes. */
   onDoubt(): void
 }
 

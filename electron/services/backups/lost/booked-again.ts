@@ -6,9 +6,9 @@ import { joinShift, posted } from '../../selling'
 import { lostMoney, lostSteps, type OrderStates } from './records'
 
 /**
- * Books a lost sale or step into its own shift again, since its cash moved in that tray. Call it in the book's turn.
- * Nothing is booked if the shift is closed or was lost too, or if the money moved in several shifts.
- * @returns the parts that the transaction needs for it
+ * Rebooks a lost sale or step to its original shift, since its cash went through that drawer. Call it during the audit
+ * log's turn. Nothing is booked if the shift is closed or was also lost, or if the money moved in several shifts.
+ * @returns the parts to add to the transaction
  */
 export async function bookedAgain(
   options: Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'>,

@@ -15,8 +15,8 @@ import type { OrderStates } from './records'
 const { gift, voucher } = keyspace
 
 /**
- * Does to today's gift cards and vouchers what the lost sale or steps did to them.
- * @throws Refusal `NOT_BROUGHT_BACK` if a balance or a number of uses does not allow that any more
+ * Reapplies the effects of a lost sale or steps to the current gift cards and vouchers.
+ * @throws Refusal `NOT_BROUGHT_BACK` if a balance or the remaining uses no longer allow it
  */
 export async function codesAgain(connection: Connection, states: OrderStates) {
   const keys = [...new Set([states.before ?? [], states.after].flat().flatMap(codeKeysOf))]
@@ -53,7 +53,7 @@ function giftAfter(code: string, kv: KeyValue | undefined, states: OrderStates) 
   return gift.encode({ ...card, balanceMinor: card.balanceMinor - spentMinor })
 }
 
-/** The card after the order has sold it, or taken it back. */
+/** The gift card's state after the order sold or refunded it. */
 function soldAgain(
   code: string,
   now: StoredGift | undefined,
@@ -75,7 +75,7 @@ function asSoldIn(order: Order | undefined, code: string): Pick<StoredGift, 'iss
     : { issuedMinor: 0, state: 'unpaid' }
 }
 
-/** A gift card beside a bank card is debited when the payment begins. */
+/** A gift card used together with a bank card is debited when the payment starts. */
 function spentFrom(code: string, order: Order | undefined): number {
   const { payments = [], refunds = [] } = order ?? {}
   const ofCard = (all: Order['payments' | 'refunds']) =>

@@ -14,7 +14,7 @@ import { placesNamed } from '../../selling'
 import { keptForAll } from './plan'
 import { type LostOrderChanges, lostMoney, lostSteps, type OrderStates } from './records'
 
-/** A loss as an admin reads it. */
+/** Describes a loss for an admin. */
 export async function described(
   { connection, replica }: Uses<'connection' | 'replica'>,
   loss: LostOrderChanges,
@@ -55,7 +55,7 @@ export async function described(
   }
 }
 
-/** It is worked out at the decision, because the order may change afterwards. Cashiers read it, so it has no codes. */
+/** Computed when the decision is made, because the order may change afterwards. Cashiers can see it, so codes are omitted. */
 export function leftBy({ before, after }: LostOrderChanges): LeftOver | undefined {
   if (!after) return undefined
   const { money, askedMinor } = summaryOf({ before, after })

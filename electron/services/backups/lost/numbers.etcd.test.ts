@@ -7,7 +7,7 @@ import { requireOwnNumbers } from './numbers'
 import { planned } from './plan'
 import type { LostRecord } from './records'
 
-it('keeps a lost sale out whose number its till has given to another order, or that was made again under another number', async () => {
+it('does not recover a lost sale whose number was reused by its till, or that was made again under another number', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallVenue(cluster.connection(namespace))

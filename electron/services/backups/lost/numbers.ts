@@ -23,8 +23,8 @@ export const parsed = (numbers: readonly string[]) =>
   })
 
 /**
- * A till that died before it heard of its own sale gives that number again, while another till's journal has the sale.
- * @throws Refusal `NOT_BROUGHT_BACK` if another order has one of the lost numbers by now
+ * A till that crashed before its sale was confirmed reuses that number, even though another till's journal has the sale.
+ * @throws Refusal `NOT_BROUGHT_BACK` if another order now has one of the lost numbers
  */
 export async function requireOwnNumbers(
   connection: Connection,
@@ -39,7 +39,7 @@ export async function requireOwnNumbers(
   }
 }
 
-/** A ledger that must skip to these numbers, or its till would give them again. */
+/** A till whose sequences must skip ahead to these numbers, or it would issue them again. */
 export interface Behind {
   terminalId: string
   modRevision: number
@@ -47,8 +47,9 @@ export interface Behind {
 }
 
 /**
- * The ledgers that have not reached the order's numbers.
- * @throws Refusal `NOT_BROUGHT_BACK` if such a till is still awaited: its own journal fits only a ledger that is untouched
+ * The sequences that have not reached the order's numbers.
+ * @throws Refusal `NOT_BROUGHT_BACK` if such a till is still expected back, because its own journal applies only if its
+ * sequences are unchanged
  */
 export async function sequencesBehind(
   { connection, replica }: Uses<'connection' | 'replica'>,
@@ -73,7 +74,7 @@ export async function sequencesBehind(
   })
 }
 
-/** Skips the numbers in the name of a till that will not do it itself. @returns false if its ledger has moved */
+/** Skips the numbers on behalf of a till that will not do it itself. @returns false if its sequences have changed */
 export async function skipNumbers(
   { connection, clock, auditLog: { version } }: Uses<'connection' | 'clock' | 'auditLog'>,
   actor: string,

@@ -7,7 +7,10 @@ import { takenAt } from '../../selling'
 import { parsed } from './numbers'
 import { lostMoney, lostSteps, type OrderStates } from './records'
 
-/** Whose work a recovery books again. Several steps have one posting, which goes by the first that moved money. */
+/**
+ * The origin that a recovery's posting is attributed to. Several steps share one posting, which uses the first step that
+ * moved money.
+ */
 export function originOf(states: OrderStates): Posting['origin'] {
   const { before, after } = states
   const { payments, refunds } = lostMoney(states)
@@ -22,7 +25,7 @@ export function originOf(states: OrderStates): Posting['origin'] {
   return { actor, action, at, receipts: numbers.map(({ terminalId, n }) => ({ terminalId, receipt: n })) }
 }
 
-/** What the card terminals took and paid back for an order, and the books lack. */
+/** An order's card terminal payments and refunds that are missing from the accounts. */
 export function lostCards(state: ReplicaState, { before, after }: OrderStates) {
   const cardsOf = ({ payments, refunds }: Order, sign: number) =>
     [

@@ -11,12 +11,12 @@ import { merged, opsOf } from '../../selling'
 import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
-/** Each place that is not kept for the order is compared, and a transaction carries 128 compares. */
+/** Each place not held for the order needs a compare, and a transaction allows 128 compares. */
 const placesAtMost = 100
 
 /**
- * Gives a recovered order its places, and frees those that it gave back.
- * @param kept the keys of the claims that are kept for it
+ * Claims a recovered order's places, and releases those that it returned.
+ * @param kept the keys of the claims held for it
  * @throws Refusal `NOT_BROUGHT_BACK`
  */
 export async function placesAgain(

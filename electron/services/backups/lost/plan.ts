@@ -16,7 +16,7 @@ import { type LostOrderChanges, type LostRecord, lostSteps, type OrderStates } f
 import { relabelled } from './relabelled'
 import { onFreeStandingPlaces } from './standing'
 
-/** A recovery, without the writes of the order and of its records. */
+/** A recovery plan, excluding the writes for the order and its records. */
 export interface LostSalePlan extends OrderStates {
   records: LostRecord[]
   behind: Behind[]
@@ -25,7 +25,7 @@ export interface LostSalePlan extends OrderStates {
 }
 
 /**
- * Works out how a loss comes back. It only reads, so the list can say beforehand what a recovery would answer.
+ * Plans the recovery of a loss. It only reads, so the list can show the outcome in advance.
  * @throws Refusal `NOT_BROUGHT_BACK`
  */
 export async function planned(parts: Uses<'connection' | 'replica'>, loss: LostOrderChanges): Promise<LostSalePlan> {
@@ -46,7 +46,7 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: LostO
   const isThere = before && after.operations.every(id => before.operations.includes(id))
   if (before && !isThere && hasChanged(before, after)) throw obstacle('changed')
   if (!isThere && openCard(after)) throw obstacle('card')
-  // The audit of an older till would count the order's sale twice.
+  // An older till's audit would count the order's sale twice.
   if (before && !reaches(replica.state, formatVersions.changes)) throw obstacle('level')
   if (isThere)
     return { before, after: before, records, behind: [], compare, success: kept.map(key => remove(key)) }
@@ -77,7 +77,7 @@ export async function keptForAll(connection: Connection, records: readonly LostR
 
 const isNote = ({ action }: OrderStep) => isAction(action, 'note-set')
 
-/** A note conflicts with nothing, whether it was lost or written since. Of two notes, the one written since stays. */
+/** Notes never conflict, whether they were lost or written since. If there are two, the one written since wins. */
 function withNotes(now: Order, remembered: Order): Order {
   const { note } = lostSteps({ before: remembered, after: now }).some(isNote) ? now : remembered
   const notes = lostSteps({ before: now, after: remembered }).filter(isNote)
@@ -86,9 +86,9 @@ function withNotes(now: Order, remembered: Order): Order {
   return { ...now, note, operations: [...now.operations, ...lost], steps: [...(now.steps ?? []), ...notes] }
 }
 
-/** A note does not count, nor does an expiry: the reservation ran out only because its payment or extension was missing. */
+/** Ignores notes and expiry: the reservation expired only because its payment or extension was missing. */
 function hasChanged(now: Order, remembered: Order): boolean {
-  // A repeated call of the API makes its order again, with the same id and another number.
+  // A retried API call recreates its order with the same id and a different number.
   if (now.number !== remembered.number) return true
   const harmless = (now.steps ?? []).filter(({ action }) =>
     isAction(action, 'brought-back', 'reservation-expired', 'note-set'),

@@ -11,21 +11,21 @@ export interface LostRecord {
   lost: StoredLostSale
 }
 
-/** All that is missing of one order. It is recovered or given up as a whole, because each step builds on the one before. */
+/** Everything missing from one order. It is recovered or written off as a whole, because each step builds on the previous one. */
 export interface LostOrderChanges {
-  /** The undecided records, oldest first. */
+  /** The unresolved records, oldest first. */
   records: LostRecord[]
-  /** The one that knows most steps. */
+  /** The record with the most steps. */
   last: LostRecord
   /** The order's key, which may be a tombstone. */
   kv: KeyValue | undefined
-  /** The order as the cluster has it. */
+  /** The order as stored in the cluster. */
   before: Order | undefined
-  /** The order as the journals have it. The first release noted none for a step. */
+  /** The order as recorded in the journals. The first release did not record it for steps. */
   after: Order | undefined
 }
 
-/** @returns undefined if everything about the order is decided */
+/** @returns undefined if the order has nothing left to resolve */
 export async function readLoss(
   parts: Uses<'connection' | 'replica' | 'clock'>,
   orderId: string,
@@ -54,7 +54,7 @@ export type OrderStates = { before: Order | undefined; after: Order }
 export const lostSteps = ({ before, after }: OrderStates) =>
   (after.steps ?? []).filter(({ operationId }) => !before?.operations.includes(operationId))
 
-/** The payments and refunds whose receipts the cluster's order lacks. */
+/** The payments and refunds whose receipts are missing from the cluster's order. */
 export function lostMoney({ before, after }: OrderStates): Pick<Order, 'payments' | 'refunds'> {
   const known = new Set(before && [...before.payments, ...before.refunds].map(({ receipt }) => receipt))
   const isLost = ({ receipt }: { receipt?: string | undefined }) =>

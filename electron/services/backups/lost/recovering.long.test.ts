@@ -31,7 +31,7 @@ async function makeCodes({ page }: RestoringTill) {
   await page.codes.setVoucher({ ...step(), code: 'TEN', wanted })
 }
 
-/** Leaves the till only its journal of sales, as release 0.10.0 did. */
+/** Leaves the till with only its sales journal, as in release 0.10.0. */
 async function stopAsOlder({ stop, dataDir }: RestoringTill) {
   await stop()
   for (const name of await readdir(dataDir, { recursive: true }))
@@ -47,7 +47,7 @@ const reasonsAt = (till: RestoringTill) =>
 const nothingMissingAt = (till: RestoringTill) =>
   expect.poll(() => missingAt(till), untilRecovered).toMatchObject({ sales: [], locks: [], tills: [] })
 
-it('recovers steps, gift cards and vouchers from a journal of sales, and books their money once', async () => {
+it('recovers steps, gift cards and vouchers from a sales journal, and books their money once', async () => {
   await using venue = await startRestoringVenue()
   let till = await venue.start('north')
   const shift = await openShift(till.page, 1, 100_00)
@@ -98,7 +98,7 @@ it('recovers steps, gift cards and vouchers from a journal of sales, and books t
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
-it('says beforehand why something cannot come back, and recovers it once it can, with its till off', async () => {
+it('explains in advance why something cannot be recovered, and recovers it once possible, with its till off', async () => {
   await using venue = await startRestoringVenue()
   let [north, south] = [await venue.start('north'), await venue.start('south')]
   const shift = await openShift(south.page, 1, 100_00)
@@ -145,7 +145,7 @@ it('says beforehand why something cannot come back, and recovers it once it can,
     missing: [{ orderId: taken.orderId }],
   })
 
-  // The locks are said before the payment.
+  // Locks are reported before payment.
   const sale = await holdSeats(page, 7)
   await expect(page.codes.gift({ code: 'gift' })).rejects.toMatchObject(locked)
   await expect(page.selling.quote({ basketId: sale.basketId, vouchers: ['ten'] })).rejects.toMatchObject(
@@ -164,7 +164,7 @@ it('says beforehand why something cannot come back, and recovers it once it can,
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
-it('lists both orders of a swap that cannot come back', async () => {
+it('lists both orders of a swap that cannot be recovered', async () => {
   await using venue = await startRestoringVenue()
   let [north, south] = [await venue.start('north'), await venue.start('south')]
   const [one, other] = [await sellSeat(south, 0), await sellSeat(south, 1)]
@@ -189,7 +189,7 @@ it('lists both orders of a swap that cannot come back', async () => {
   await nothingMissingAt(south)
 }, 180_000)
 
-it('waits for the till that gave an order its number, until that till is given up', async () => {
+it('waits for the till that numbered an order, until that till is written off', async () => {
   await using venue = await startRestoringVenue()
   let [north, south] = [await venue.start('north'), await venue.start('south')]
   await nothingMissingAt(north)
@@ -220,7 +220,7 @@ it('recovers the payment of a reservation that has expired only because that pay
   const { now } = venue.clock
   venue.clock.now = () => now() + 2 * 3_600_000
   north = await venue.start('north')
-  // The backup's heartbeat of the other till holds the venue's time back until its lease ends.
+  // The other till's heartbeat from the backup holds back the venue's clock until its lease expires.
   const faster = await vi.waitFor(() => sellSeat(north, 0), { ...untilRecovered, interval: 500 })
   south = await venue.start('south')
   await reasonsAt(north).toEqual(['taken'])

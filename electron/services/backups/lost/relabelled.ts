@@ -4,7 +4,7 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { placeAt, type ReplicaState } from '../../../data/replica'
 
-/** A lost order with today's labels and doors, where a performance has moved to another plan without it. */
+/** Updates a lost order's labels and doors if its performance has since moved to another plan. */
 export function relabelled(state: ReplicaState, lost: Order): Order {
   return [...new Set(lost.lines.map(({ eventId }) => eventId))].reduce((order, eventId) => {
     const inventory = state.inventories.get(eventId)

@@ -34,7 +34,7 @@ async function withNodeIn<T>(dataDir: string, work: (keys: Connection) => Promis
   }
 }
 
-/** The folder has no backup, but its node remembers what one would have held before the first sale. */
+/** The folder has no backup, but its node's history still has the state from before the first sale. */
 async function backUpBeforeSales(dataDir: string) {
   const kvs = await withNodeIn(dataDir, async keys => {
     const firstSale = Math.min(...(await allUnder(keys, 'order:')).map(kv => kv.createRevision))
@@ -49,7 +49,7 @@ async function backUpBeforeSales(dataDir: string) {
   return chosen
 }
 
-it('recovers or lists each order from the journals that 0.10.0 wrote, and gives no number again', async () => {
+it('recovers or lists each order from journals written by 0.10.0, and reuses no number', async () => {
   const dataDir = await unpacked('0.10.0.tgz')
   const { atMs, values }: Expected = JSON.parse(await readFile(join(dataDir, 'expected.json'), 'utf8'))
   const chosen = await backUpBeforeSales(dataDir)
@@ -70,7 +70,7 @@ it('recovers or lists each order from the journals that 0.10.0 wrote, and gives 
   expect(await open()).not.toContain('T01-000009')
   const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
   onTestFinished(() => keys.close())
-  // The backup lacks their event, their gift card or their level, and the last one's card was never answered.
+  // The backup lacks their event, gift card or format version, and the last one's card payment never got a response.
   const listed = ['T02-000002', 'T01-000010', 'T01-000008', 'T01-000007', 'T01-000006']
   await expect.poll(open, untilRecovered).toEqual(listed)
   for (const [key, value] of Object.entries(values)) {

@@ -8,9 +8,9 @@ import { type ReplicaState, stateOf } from '../../../data/replica'
 import type { OrderStates } from './records'
 
 /**
- * The lost order, with a free standing place for each one that somebody else has by now. A ticket's code names its
- * slot, so the order notes a move, which keeps the printed ticket valid.
- * @param kept the keys of the claims that are kept for it
+ * Moves a lost order's standing tickets to available places if the original ones are now taken. A ticket's code contains
+ * its slot, so the order records a move to keep the printed ticket valid.
+ * @param kept the keys of the claims held for it
  */
 export function onFreeStandingPlaces(
   { inventories }: ReplicaState,

@@ -13,9 +13,10 @@ import { type JournalledChange, idOf, ordersOf, valuesOf } from '../changes/chan
 const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
 
 /**
- * Lists a change that cannot come back. What it did to orders joins the lost sales, which keep their places.
- * @param keys the change's keys as the cluster has them, after `revision`
- * @returns the writes that end the change's replay
+ * Records a change that cannot be recovered as a conflict. Its effects on orders are added to the lost sales, which keep
+ * their places.
+ * @param keys the current values of the change's keys in the cluster, after `revision`
+ * @returns the writes that complete the change's replay
  */
 export async function listing(
   parts: Uses<'connection' | 'replica' | 'log'>,
@@ -58,7 +59,7 @@ export async function listing(
   return [listed({ changeId: id, at, ...subject, terminalId, actor, action, locks: locksOf(change, state) })]
 }
 
-/** What a manager would call the change. Its papers come first, since she has those in her hand. */
+/** Describes the change in a manager's terms. Printed documents take priority, since the manager has those to hand. */
 function subjectOf(
   change: JournalledChange,
   state: ReplicaState,
@@ -108,7 +109,7 @@ function subjectOf(
   return { topic: idIn(keyspace.venue, ...Object.values(keyspace.config)) ? 'setting' : 'other' }
 }
 
-/** Where the same money could move a second time. The safe stays open, or no shift could start. */
+/** The locks that stop the same money from moving twice. The safe is never locked, or no shift could start. */
 function locksOf(change: JournalledChange, { drawers }: ReplicaState): string[] {
   const shifts = [...valuesOf(change, closing), ...valuesOf(change, drawer)].flatMap(
     ({ shift }) => shift ?? [],

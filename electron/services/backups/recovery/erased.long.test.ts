@@ -14,7 +14,7 @@ import { mailWrites } from '../../mail/outbox'
 
 const { user, email, stamp } = keyspace
 
-/** Writes a customer as an import does, which keeps the username that she once chose. */
+/** Writes a customer as an import does, keeping the username that she originally chose. */
 async function imported({ keys }: RestoringVenue, username: string, name: string) {
   const address = `${name.split(' ')[1]?.toLowerCase()}@example.org`
   const record = user.encode({ username, name, email: address, role: 'customer', state: 'active' })
@@ -37,7 +37,7 @@ it.each([
   ['chosen', 'brid2', 'brid'],
   ['generated', newId(), newId()],
 ])(
-  'keeps a person and her double with %s usernames erased, whichever backup follows which',
+  'keeps a person and her duplicate with %s usernames erased, in whatever order backups are restored',
   async (_, username, into) => {
     await using venue = await startRestoringVenue()
     const till = await venue.start('north')
@@ -60,7 +60,7 @@ it.each([
   180_000,
 )
 
-it('keeps somebody who has taken an erased person’s username', async () => {
+it('keeps a customer who has taken an erased person’s username', async () => {
   await using venue = await startRestoringVenue()
   const till = await venue.start('north')
   await imported(venue, 'brid', 'Bríd Ahern')
@@ -76,7 +76,7 @@ it('keeps somebody who has taken an erased person’s username', async () => {
 }, 180_000)
 
 it.each(['merge', 'erasure'])(
-  'erases her double too when the %s comes back late',
+  'also erases her duplicate when the %s is recovered late',
   async late => {
     await using venue = await startRestoringVenue()
     const away = await venue.start('away')
@@ -101,7 +101,7 @@ it.each(['merge', 'erasure'])(
   180_000,
 )
 
-it('erases her email with its entry in the outbox, although a till has moved that since the restore', async () => {
+it('erases her email and its outbox entry, even if a till has moved the entry since the restore', async () => {
   await using venue = await startRestoringVenue()
   const away = await venue.start('away')
   const username = newId()

@@ -10,8 +10,8 @@ export class RestoreEpochChanged extends ClusterFailure {
 }
 
 /**
- * The same connection, but its transactions throw `EraChanged` once the restore epoch's key is no longer as it was read.
- * So a replay that a second restore overtakes neither judges a change by the new cluster, nor writes into it.
+ * Wraps a connection so that its transactions throw `RestoreEpochChanged` once the restore epoch's key has changed. A
+ * replay interrupted by a second restore then neither checks changes against the new cluster nor writes to it.
  */
 export function fenced(connection: Connection, { modRevision }: EpochReading): Connection {
   async function requireRestoreEpoch(): Promise<void> {

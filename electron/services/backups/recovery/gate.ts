@@ -1,15 +1,15 @@
 import type { Connection } from '../../../cluster/etcd/model'
 
 export interface Gate {
-  /** Whether the cluster may lack what was confirmed. */
+  /** Whether the cluster may be missing committed changes. */
   isClosed(): boolean
-  /** Resolves when the call may go on. @throws ClusterFailure */
+  /** Resolves when the call can proceed. @throws ClusterFailure */
   pass(call: 'read' | 'write'): Promise<void>
 }
 
-/** The same connection, but its reads and transactions go through the gate, so that no service sees half a venue. */
+/** Wraps a connection so that its reads and transactions pass through the gate, and no service sees partly recovered data. */
 export function gated(connection: Connection, gate: Gate): Connection {
-  /** The answer itself may be the first sign of a restore. */
+  /** The response itself may be the first sign of a restore. */
   async function read<T>(ask: () => Promise<T>, call: 'read' | 'write' = 'read'): Promise<T> {
     for (;;) {
       await gate.pass(call)
@@ -26,7 +26,7 @@ export function gated(connection: Connection, gate: Gate): Connection {
     },
     async txn(...asked) {
       const [{ success, failure = [] }] = asked
-      // A write usually follows from what such a transaction reads.
+      // A read-only transaction usually leads to a write.
       if ([...success, ...failure].every(({ op }) => op === 'get'))
         return read(() => connection.txn(...asked), 'write')
       await gate.pass('write')

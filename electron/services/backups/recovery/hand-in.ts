@@ -12,8 +12,8 @@ import type { EpochReading } from './restore-epoch'
 const { handed, recovered, conflict } = keyspace
 
 /**
- * The changes of a journal that the cluster lacks. Those that are listed as open conflicts are among them, because
- * another till's journal may bring what they needed. `isNews`: some are not listed yet.
+ * The journalled changes that are missing from the cluster. Includes open conflicts, because another till's journal may
+ * supply what they depend on. `isNews` is true if some are not listed as conflicts yet.
  */
 export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoch, journal: ChangeJournal) {
   const dealtWith = new Set<string | undefined>()
@@ -31,10 +31,10 @@ export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoc
   return { changes: [...changes.values()], isNews: [...changes.keys()].some(id => !listed.has(id)) }
 }
 
-/** etcd takes 1.5 MiB a request. */
+/** etcd limits a request to 1.5 MiB. */
 const packedAtMost = 1_400_000
 
-/** A change that is too large goes without its values, and as if it had found other ones. So it is listed. */
+/** An oversized change is sent without its values and with mismatching previous values, so that it is listed as a conflict. */
 function pack(change: JournalledChange): string {
   const text = deflateSync(JSON.stringify(change)).toString('base64')
   if (text.length <= packedAtMost) return text
@@ -45,8 +45,8 @@ function pack(change: JournalledChange): string {
 }
 
 /**
- * Puts changes into the cluster, where any till can replay them. Most are there already, from another till. It stops when
- * the restore epoch's key changes, since the round may be over.
+ * Uploads changes to the cluster, where any till can replay them. Most will already have been uploaded by another till.
+ * Stops when the restore epoch's key changes, since the round may be over.
  */
 export async function handIn(
   connection: Connection,

@@ -14,20 +14,20 @@ import type { ReplayOptions } from './replay'
 import { owesJournal, type EpochReading, readRestoreEpoch } from './restore-epoch'
 import { createRounds } from './rounds'
 
-/** Brings back what the cluster has forgotten: docs/internals/recovery.md. It starts before every capability. */
+/** Recovers changes that the cluster has lost; see docs/internals/recovery.md. It starts before all capabilities. */
 export interface Recovery {
-  /** For all services. It journals what they write, waits during a recovery, and refuses what is locked. */
+  /** The connection for all services. It journals their writes, waits during a recovery, and refuses writes to locked keys. */
   readonly connection: Connection
   readonly journal: Pick<ChangeJournal, 'lines'>
-  /** True while changes come back, and nobody sells. */
+  /** True while changes are being recovered and selling is paused. */
   readonly isUnderWay: ObservableState<boolean>
-  /** Resolves when the till has looked at the restore epoch, and no recovery is under way or can go on. */
+  /** Resolves once the till has checked the restore epoch, and any recovery has finished or cannot continue. */
   untilOver(onUnderWay?: () => void): Promise<void>
   readonly backgroundJobs: readonly BackgroundJob[]
   close(): Promise<void>
 }
 
-/** Most recoveries are over before a call has waited this long. */
+/** Most recoveries finish within this time. */
 const callsWaitMs = 5_000
 const lookAgainMs = 200
 
@@ -38,7 +38,7 @@ export async function openRecovery(
   const journal = openChangeJournal(ownDir, 'till', log)
   const witness = await openWitness({ ...options, journal, onDoubt: () => looking.soon(lookAgainMs) })
   const underWay = toldState(false)
-  /** `shut` also before the first look. A failure: the cluster takes no writes, and an admin must get in to mend it. */
+  /** Also `shut` before the first check. A failure means that the cluster rejects writes and an admin needs access to fix it. */
   const door = toldState<'open' | 'shut' | ClusterFailure>('shut')
   let restoreEpoch: RestoreEpoch | undefined
   let alarms = 0
@@ -61,7 +61,7 @@ export async function openRecovery(
     looking.soon()
   }
 
-  /** @returns whether all is done */
+  /** @returns whether there is nothing left to do */
   async function look(signal: AbortSignal): Promise<boolean> {
     for (;;) {
       const heard = alarms

@@ -30,7 +30,7 @@ async function restoreOnNewTill(venue: RestoringVenue, away: RestoringTill, back
   return venue.start('new')
 }
 
-it('books a gift card that comes back without its record, and not a cancellation that lost, also after a second restore', async () => {
+it('books a gift card recovered without its record, but not a conflicting cancellation, even after a second restore', async () => {
   await using venue = await startRestoringVenue()
   const away = await venue.start('away')
   await away.page.codes.issueGift({ ...step(), code: 'SPENT', amountMinor: 40_00, currency: 'EUR' })
@@ -53,7 +53,7 @@ it('books a gift card that comes back without its record, and not a cancellation
   await expectBooked()
 }, 180_000)
 
-it('leaves a recovered sale with its till, seller and receipt, and tells of one that was given up', async () => {
+it('keeps a recovered sale’s till, seller and receipt, and reports a sale that was written off', async () => {
   await using venue = await startRestoringVenue()
   const away = await venue.start('away')
   const shift = await openShift(away.page, 1, 100_00)
@@ -132,7 +132,7 @@ it('keeps both a note and a payment, whichever was lost, and books the late paym
   ])
 }, 180_000)
 
-it('gives a late standing ticket another place as soon as its area has one, and keeps its paper valid', async () => {
+it('moves a late standing ticket to another place as soon as one is available, and keeps the printed ticket valid', async () => {
   await using venue = await startRestoringVenue(2)
   const away = await venue.start('away')
   const backup = await venue.backUp()

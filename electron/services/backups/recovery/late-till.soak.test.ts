@@ -22,7 +22,7 @@ import {
 import { startAppProcess } from '../../../tools/testing/started-process'
 import { cash } from '../../../tools/testing/terminal'
 
-/** Restores a backup while only a till runs that has seen nothing of what followed it. */
+/** Restores a backup while the only running till has seen none of the later changes. */
 async function restoreWithout(venue: RestoringVenue, backup: string) {
   await venue.replaceBy(backup)
   return venue.start('south')
@@ -31,7 +31,7 @@ async function restoreWithout(venue: RestoringVenue, backup: string) {
 const locked = (kind: string) => ({ code: 'LOCKED_AFTER_RESTORE', data: { kind } })
 const erin = () => ({ username: newId(), name: 'Erin Quill', email: 'erin.quill@example.org' })
 
-it('lets what was done since win when a till returns a week later, brings back the rest, and locks where money could move twice', async () => {
+it('prefers newer changes when a till returns a week later, recovers the rest, and locks anything where money could move twice', async () => {
   await using venue = await startRestoringVenue()
   venue.moveClocks(-7 * dayMs)
   const away = await venue.start('away')
@@ -73,7 +73,7 @@ it('lets what was done since win when a till returns a week later, brings back t
     tills: [],
   }
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)
-  // Cashiers count blind, so only admins are told the cash that the Z report expected.
+  // Cashiers do a blind count, so only admins see the cash that the Z report expected.
   expect((await missingAt(south)).conflicts[1]).not.toHaveProperty('money')
   expect((await firstOf(south.page.backups.state())).conflicts[1]?.money?.amountMinor).toBe(50_00)
   const owners = Object.values(await venue.stored('claim:')).map(text => JSON.parse(text).orderId)
@@ -91,7 +91,7 @@ it('lets what was done since win when a till returns a week later, brings back t
   const reader = programAt(await serveApi(south.page), await makeKey(south.page, 'read-sales'))
   expect(await reader(`GET /orders/${clashing.orderId}`)).toMatchObject({ status: 503 })
 
-  // The same backup once more, now with both tills on: the same side wins.
+  // Restore the same backup again with both tills on. The same side wins.
   const before = await booksOf(venue)
   await venue.restore(backup)
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)
@@ -103,7 +103,7 @@ it('lets what was done since win when a till returns a week later, brings back t
   expect(await closeWith(back.page, shift, 90_00)).toMatchObject({ z: 2 })
 })
 
-it('makes no second order for a repeated call, and brings back no name that was erased while the till was away', async () => {
+it('creates no second order for a retried call, and restores no name that was erased while the till was offline', async () => {
   await using venue = await startRestoringVenue()
   const away = await venue.start('away')
   const key = await makeKey(away.page, 'sell')
@@ -128,8 +128,8 @@ it('makes no second order for a repeated call, and brings back no name that was 
   expect(JSON.stringify(await venue.stored())).not.toMatch(/quill/i)
 })
 
-// Time is this test's subject.
-it('sells again within 30 seconds when a running till stays silent, and names that till', async () => {
+// This test measures real elapsed time.
+it('resumes selling within 30 seconds when a running till does not respond, and names that till', async () => {
   await using venue = await startRestoringVenue()
   const north = await venue.start('north')
   const { endpoints, keys, folder } = venue
@@ -139,7 +139,7 @@ it('sells again within 30 seconds when a running till stays silent, and names th
     namespace: keys.namespace,
   })
   onTestFinished(async () => void (await silent.kill()))
-  // A till is awaited only once it has compared its journal, which it does just after its start.
+  // Recovery waits only for tills that have compared their journal, which they do just after starting.
   await expect
     .poll(async () => (await keys.get('terminal:T02'))?.value, untilRecovered)
     .toContain('comparedWith')

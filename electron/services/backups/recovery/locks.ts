@@ -4,7 +4,10 @@ import { writesIn } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import { locksIn, type Replica } from '../../../data/replica'
 
-/** The same connection, but it sends no transaction that writes a locked key. So no service can forget a lock. */
+/**
+ * Wraps a connection so that it rejects any transaction that writes a locked key. This way, no service can forget to
+ * check a lock.
+ */
 export function withLocks(connection: Connection, replica: Replica): Connection {
   const txn: Connection['txn'] = async (sent, options) => {
     const locks = locksIn(replica.state)

@@ -8,12 +8,12 @@ import { noting } from '../changes/noting'
 import { gated } from './gate'
 import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './restore-epoch'
 
-/** How long a command's first write waits for tills that are bringing changes back. */
+/** How long a command's first write waits for tills that are recovering changes. */
 const waitsAtMostMs = 30_000
 
 /**
- * A command's connection, which journals what it writes: no till may be running. In a restored cluster that no till has
- * seen yet, it first begins the new restore epoch, so that its writes count as made since the restore.
+ * A connection that journals a command's writes, since there may be no till running. In a restored cluster that no till
+ * has seen yet, it first starts the new restore epoch, so that its writes count as made after the restore.
  * @param ownDir undefined on a computer without a till
  */
 export function journaledCommand(connection: Connection, ownDir: string | undefined, log: Log) {

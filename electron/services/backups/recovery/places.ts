@@ -7,9 +7,9 @@ import type { JournalledChange } from '../changes/change'
 const { claim, area, audit } = keyspace
 
 /**
- * Whether the places that a change claims can still be claimed. A journal has only what a transaction wrote, but a sale
- * also relies on its event, which may be missing, cancelled or moved by now.
- * @param revision of the last replayed change
+ * Whether the places that a change claims can still be claimed. A journal holds only what a transaction wrote, but a sale
+ * also depends on its event, which may now be missing, cancelled or moved.
+ * @param revision the revision of the last replayed change
  */
 export async function hasPlaces(
   { connection, replica }: Uses<'connection' | 'replica'>,
@@ -22,12 +22,12 @@ export async function hasPlaces(
     const [eventId = '', areaId = '', slot] = (value && !was && claim.parts(key)) || []
     return slot && !written.has(area.key(eventId, areaId)) ? [{ eventId, areaId, slot: Number(slot) }] : []
   })
-  // The batches of an import have no audit record or many, and may come before their events.
+  // Import batches have either no audit record or several, and may arrive before their events.
   if (places.length === 0 || writes.filter(({ key }) => audit.parts(key)).length !== 1) return true
   const inventoryOf = (eventId: string) => replica.state.inventories.get(eventId)
   const haveAreas = () => places.every(({ eventId, areaId }) => inventoryOf(eventId)?.areas.get(areaId)?.area)
   if (restoreEpoch.outcome || !haveAreas()) await replica.reached(revision)
-  // Before the first round has ended, nobody can have changed an event.
+  // No event can have been changed before the first round ends.
   if (!restoreEpoch.outcome) return haveAreas()
   const onSale = places.flatMap(place => {
     const inventory = inventoryOf(place.eventId)

@@ -13,7 +13,7 @@ import {
 import { missingAt, startRestoringVenue, untilRecovered } from '../../../tools/testing/restoring-venue'
 import { cash } from '../../../tools/testing/terminal'
 
-it('brings back every kind of change by itself, so that nothing can happen twice', async () => {
+it('recovers every kind of change automatically, so that nothing can happen twice', async () => {
   await using venue = await startRestoringVenue()
   const [north, south] = [await venue.start('north'), await venue.start('south')]
   const api = await serveApi(north.page)
@@ -59,7 +59,7 @@ it('brings back every kind of change by itself, so that nothing can happen twice
   const trail = await venue.stored('audit:')
 
   await venue.replaceBy(backup)
-  // The backup knows the key and the person. Neither shows for a moment.
+  // The backup contains the API key and the person. Neither may reappear, even briefly.
   const answers = new Set<number>()
   const spy = async () => answers.add((await programAt(api, revoked)('GET /customers?text=Erin')).status)
   let isOver = false

@@ -46,7 +46,7 @@ it('writes nothing into a cluster that was restored again between two changes', 
   expect(await booksOf(venue)).toEqual(sold)
 })
 
-it('reads many keys again if the gate has shut while they were read', async () => {
+it('rereads a large set of keys if the gate closed while they were being read', async () => {
   await using venue = await startRestoringVenue()
   const key = keyspace.recovered.key('late')
   let passes = 0

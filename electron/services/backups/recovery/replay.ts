@@ -37,10 +37,10 @@ const { handed, recovered, conflict, audit, claim, stamp } = keyspace
 export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
 
 /**
- * Deals with all changes that were handed in. Each takes one transaction, which also deletes its `handed` key and
- * compares the restore epoch. So after a power cut any till goes on, and nothing is replayed twice.
- * @param onBack is called with the audit records of each change that has come back
- * @returns false if the restore epoch's key has changed meanwhile
+ * Replays all uploaded changes. Each uses one transaction, which also deletes its `handed` key and compares the restore
+ * epoch, so any till can resume after a power cut and nothing is replayed twice.
+ * @param onBack called with the audit records of each recovered change
+ * @returns false if the restore epoch's key changed during the replay
  */
 export async function replay(
   options: ReplayOptions,
@@ -71,7 +71,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   ): Promise<Op[]> {
     const ops: Op[] = []
     for (const { key, value, erases } of writes) {
-      // An erased email may have another entry in the outbox by now.
+      // An erased email may now have a different outbox entry.
       const erased = erases && keys.get(key)
       if (value === undefined) ops.push(...(erased ? removal(erased) : [remove(key)]))
       else if (!kindOf(key)?.traits.onLease) ops.push(put(key, value))
@@ -83,7 +83,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
     return ops
   }
 
-  /** @param isUnfit the cluster cannot take the change as it is */
+  /** @param isUnfit true if the cluster cannot accept the change as it is */
   async function tryOnce(journaled: JournalledChange, isUnfit = false): Promise<boolean> {
     const change = await withAddresses(options, journaled)
     const id = idOf(change)
@@ -105,7 +105,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
         : marksOf(change, verdict, keys)
     if (verdict.is !== 'there' && !isUnfit) marks.push(...stampOfErasure(journaled))
     const txn = packed({
-      // A packed transaction may leave no room for the fence's compare.
+      // Add the fence's compare here, because a packed transaction may have no room for it later.
       compare: [unchanged(restoreEpochKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
       success: [...(await opsOf(change, verdict.writes, keys)), ...marks, remove(handed.key(id))],
     })
@@ -116,14 +116,14 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
     return result.succeeded
   }
 
-  /** One change that is too large or damaged must not keep the venue from selling. */
+  /** A single oversized or damaged change must not stop the venue from selling. */
   function tryOrList(change: JournalledChange): Promise<boolean> {
     const listed = (writes: JournalledWrite[]) => (err: unknown) => {
       if (err instanceof ClusterFailure && err.reason !== 'malformed') throw err
       log.error({ 'event.action': 'change-unfit', err }, 'could not replay a change; listing it instead')
       return tryOnce({ ...change, writes }, true)
     }
-    // An order that cannot even be listed as a lost sale leaves a plain conflict.
+    // An order that cannot even be listed as a lost sale becomes a plain conflict.
     const withoutOrders = change.writes.filter(({ key }) => !holdsOrder(key))
     return tryOnce(change).catch(listed(change.writes)).catch(listed(withoutOrders))
   }
@@ -136,11 +136,11 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   const doubles = restoreEpoch.outcome ? await eraseDoubles(connection, forgotten.left, forgotten.moment) : []
   for (const username of doubles) forgotten.usernames.add(username)
   await finishErasures(connection, forgotten)
-  // The last stamp may have an erased username.
+  // The last stamp may contain an erased username.
   await connection.txn({ compare: [], success: [stamping] })
   const hasErased =
     doubles.length > 0 || changes.some(change => valuesOf(change, keyspace.config.erased).length > 0)
-  // A late erasure's own mark loses against a newer one, and the other tills forget only when the mark is written.
+  // A late erasure's own mark loses to a newer one, and other tills purge their data only when the mark is written.
   if (restoreEpoch.outcome && hasErased)
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
 }
@@ -168,7 +168,7 @@ function marksOf(change: JournalledChange, { is }: RecoveryVerdict, keys: Readon
   return is === 'there' ? [mark] : [mark, remove(conflict.key(id))]
 }
 
-/** Finds the addresses that a change frees without naming them. */
+/** Looks up the addresses that a change releases without naming them. */
 async function withAddresses({ connection }: ReplayOptions, change: JournalledChange): Promise<JournalledChange> {
   const owners = change.writes.flatMap(({ key, was }) => (key === someAddress ? [was] : []))
   if (owners.length === 0) return change
@@ -178,7 +178,7 @@ async function withAddresses({ connection }: ReplayOptions, change: JournalledCh
   return { ...change, writes: [...change.writes.filter(({ key }) => key !== someAddress), ...freed] }
 }
 
-/** A ticket that was paid goes before a basket. Most such baskets are the backup's, and were sold long ago. */
+/** A paid ticket takes priority over a basket. Most such baskets come from the backup and were sold long ago. */
 async function endHoldsOn(
   { connection }: ReplayOptions,
   writes: readonly JournalledWrite[],
@@ -189,7 +189,7 @@ async function endHoldsOn(
   return leases.size > 0
 }
 
-/** A basket of the backup that was recalled, handed on or freed since must not hold its places again. */
+/** A basket from the backup that has since been recalled, transferred or released must not hold its places again. */
 async function endBasketsOf({ connection }: ReplayOptions, change: JournalledChange): Promise<void> {
   for (const { subject, detail } of valuesOf(change, audit)) {
     if (!basketEnded.safeParse(detail).success) continue
@@ -200,7 +200,10 @@ async function endBasketsOf({ connection }: ReplayOptions, change: JournalledCha
 
 const comparedSinglyUpTo = 50
 
-/** The compares that the keys are as they were read, after `revision`. Many keys are compared as one range a kind. */
+/**
+ * Compares asserting that the keys are unchanged since they were read, after `revision`. A large set of keys is compared
+ * as one range per kind.
+ */
 function asRead(writes: readonly JournalledWrite[], found: ReadonlyMap<string, KeyValue>, revision: number): Compare[] {
   if (writes.length <= comparedSinglyUpTo)
     return writes.map(({ key }) => unchanged(key, found.get(key)?.modRevision ?? 0))

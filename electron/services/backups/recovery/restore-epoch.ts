@@ -6,13 +6,13 @@ import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keys
 import { comesBack } from '../changes/change'
 import type { WitnessedRevision } from '../changes/witness'
 
-/** The restore epoch's key as the cluster has it now. */
+/** The current state of the restore epoch's key in the cluster. */
 export interface EpochReading {
   era: RestoreEpoch | undefined
   modRevision: number
   clusterId: string
   revision: number
-  /** The cluster was restored, or has lost data, and nobody has begun a new restore epoch yet. */
+  /** The cluster was restored or has lost data, and no new restore epoch has been started yet. */
   wentBack: boolean
 }
 
@@ -35,7 +35,7 @@ export async function readRestoreEpoch(connection: Connection, seen?: WitnessedR
   return { era: restoreEpoch, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
 }
 
-/** Writes the restore epoch's key, or deletes it, unless somebody else was faster. The caller reads it again in either case. */
+/** Writes or deletes the restore epoch's key with compare-and-swap. The caller rereads it whether or not that succeeds. */
 export async function writeRestoreEpoch(
   connection: Connection,
   { modRevision }: EpochReading,
@@ -56,13 +56,13 @@ export function firstRestoreEpoch({ clusterId, revision }: EpochReading): Restor
   return { eraId, houseId: eraId, clusterId, from: revision, past: {}, handedIn: [] }
 }
 
-/** A restore skips more revisions than this, and a venue writes fewer while a running till does not watch. */
+/** A restore skips more revisions than this, while a venue writes fewer during any gap in a running till's watch. */
 const unwatchedAtMost = 100_000
 
 /**
- * The restore epoch that follows `before` in a cluster that went back. It begins with a round.
- * @param watched where the watch of a till ended that ran through the restore. It tells the backup's keys from those of a
- * late message, which has reached the restored cluster.
+ * The restore epoch that follows `before` in a cluster that was rolled back. It starts with a round.
+ * @param watched the last revision watched by a till that was running during the restore. It distinguishes the backup's
+ * keys from those written to the restored cluster by a delayed message.
  */
 export async function nextRestoreEpoch(
   connection: Connection,
@@ -74,10 +74,10 @@ export async function nextRestoreEpoch(
   for await (const { kvs } of connection.pages('', { keysOnly: true }))
     for (const { key, modRevision, leaseId } of kvs) {
       if (modRevision <= last || modRevision > watched + unwatchedAtMost || leaseId !== undefined) continue
-      // A till enrols before it looks at the restore epoch.
+      // A till enrols before it checks the restore epoch.
       if (comesBack(key) !== 'newest') last = modRevision
     }
-  // A clock that is behind must not put the new restore epoch before the old one.
+  // A slow clock must not make the new restore epoch sort before the old one.
   const beganMs = Number.parseInt(before.eraId.replace('-', '').slice(0, 12), 16)
   return {
     eraId: v7({ msecs: Math.max(Date.now(), beganMs + 1) }),

@@ -33,7 +33,7 @@ async function importAt({ endpoints, keys }: RestoringVenue, { dataDir }: Restor
   })
 }
 
-it('shows every report and the day as before, after the restore of an hour-old backup', async () => {
+it('shows the same reports and daily reconciliation after restoring an hour-old backup', async () => {
   await using venue = await startRestoringVenue()
   const till = await venue.start('north')
   const { page } = till
@@ -64,7 +64,7 @@ it('shows every report and the day as before, after the restore of an hour-old b
   expect(await figures()).toEqual(before)
 }, 180_000)
 
-it('has every change once after restores in a row: a newer backup, an older one, and the way back', async () => {
+it('has every change exactly once after successive restores: a newer backup, an older one, and an undo', async () => {
   await using venue = await startRestoringVenue()
   const till = await venue.start('north')
   const older = await venue.backUp()
@@ -83,7 +83,7 @@ it('has every change once after restores in a row: a newer backup, an older one,
   expect(await missingAt(till)).toMatchObject(nothing)
 })
 
-it('goes on where a recovery was cut short, at another till or after another restore', async () => {
+it('resumes an interrupted recovery at another till or after another restore', async () => {
   await using venue = await startRestoringVenue(400)
   const north = await venue.start('north')
   await (await venue.start('south')).stop()
@@ -93,7 +93,7 @@ it('goes on where a recovery was cut short, at another till or after another res
   await venue.replaceBy(backup)
   const orders = (revision?: number) => venue.keys.range('order:', 'order;', { revision, countOnly: true })
   while ((await orders()).count === 0);
-  // A snapshot is what the node's disk has when the power fails.
+  // A snapshot stands in for the node's disk at the moment of a power cut.
   const cutShort = await venue.backUp()
   await venue.replaceBy(backup)
   await venue.recovered()
@@ -106,7 +106,7 @@ it('goes on where a recovery was cut short, at another till or after another res
   expect(await booksOf(venue)).toEqual(before)
 })
 
-it('brings back the sales and the Z report of a computer that is gone, also from before the other till started', async () => {
+it('recovers the sales and Z report of a lost computer, including those from before the other till started', async () => {
   await using venue = await startRestoringVenue(2_100)
   const gone = await venue.start('gone')
   const basket = newSale()
@@ -127,7 +127,7 @@ it('brings back the sales and the Z report of a computer that is gone, also from
   await expect.poll(() => missingAt(south)).toMatchObject({ ...nothing, tills: [{ terminalId: 'T01' }] })
 })
 
-it('undoes what another program did to the keys, and brings back what a command did while no till ran', async () => {
+it('undoes another program’s changes to the keys, and recovers a command’s changes made while no till was running', async () => {
   await using venue = await startRestoringVenue()
   const till = await venue.start('north')
   await till.stop()
@@ -145,7 +145,7 @@ it('undoes what another program did to the keys, and brings back what a command 
   expect(await venue.stored('claim:')).toEqual(claims)
 })
 
-it('lists an import once that cannot come back, and completes it when it is run again', async () => {
+it('lists an unrecoverable import once, and completes it when it is rerun', async () => {
   await using venue = await startRestoringVenue()
   const away = await venue.start('away')
   await away.stop()
@@ -166,7 +166,7 @@ it('lists an import once that cannot come back, and completes it when it is run 
   expect(Object.keys(await venue.stored('user:'))).toEqual(people)
 }, 180_000)
 
-it('recovers the sales of a till that has lost its journal of changes', async () => {
+it('recovers the sales of a till that has lost its change journal', async () => {
   await using venue = await startRestoringVenue()
   const till = await venue.start('north')
   const backup = await venue.backUp()
@@ -180,7 +180,7 @@ it('recovers the sales of a till that has lost its journal of changes', async ()
   expect((await sellSeat(again, 1)).number).toBe('T01-000002')
 })
 
-it('brings back a merge of customers, a postponement and a cancellation', async () => {
+it('recovers a customer merge, a postponement and a cancellation', async () => {
   await using venue = await startRestoringVenue()
   const till = await venue.start('north')
   const { page } = till
@@ -212,7 +212,7 @@ it('brings back a merge of customers, a postponement and a cancellation', async 
   await expect(sellSeat(till, 2)).rejects.toMatchObject({ code: 'NOT_ON_SALE' })
 })
 
-it('brings back a basket that was put aside, unless it was recalled since', async () => {
+it('recovers a parked basket, unless it has since been recalled', async () => {
   await using venue = await startRestoringVenue()
   const { page, stop } = await venue.start('north')
   const [waiting, recalled] = [newId(), newId()]
@@ -233,10 +233,10 @@ it('brings back a basket that was put aside, unless it was recalled since', asyn
   expect(kvs.map(({ key }) => key)).toEqual([keyspace.basket.key('T01', waiting)])
 })
 
-it('ends a running till’s basket that the backup lacks, and frees the backup’s basket that has ended', async () => {
+it('ends a running till’s basket that is not in the backup, and releases a backed-up basket that has since ended', async () => {
   await using venue = await startRestoringVenue()
   const { page } = await venue.start('north')
-  // The recovery waits for a till that is off, and longer than a call waits for the recovery.
+  // The recovery waits for a till that is off, which takes longer than a call will wait for the recovery.
   await (await venue.start('south')).stop()
   const without = await venue.backUp()
   await page.selling.hold({ ...newSale(), wanted: seats(1) })

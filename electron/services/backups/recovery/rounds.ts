@@ -15,29 +15,29 @@ import {
   writeRestoreEpoch,
 } from './restore-epoch'
 
-/** A till that runs shows itself in the restored cluster within this time. */
+/** A running till appears in the restored cluster within this time. */
 const showsItselfMs = 5_000
-/** With the replay after it, selling then pauses for half a minute at most. */
+/** Including the replay that follows, selling pauses for at most half a minute. */
 const waitsAtMostMs = 20_000
 
 interface RoundsOptions extends ReplayOptions {
   terminalId: string
   journal: ChangeJournal
-  /** Whether a till's computer is known to be off, so that nobody need wait for it. */
+  /** Whether a till's computer is known to be off, so that there is no need to wait for it. */
   isOff?(till: string): boolean
-  /** What this process last knew of the cluster before it went back; undefined if it has started since. */
+  /** This process's last view of the cluster before the rollback. Undefined if the process started afterwards. */
   before(): { watched: number; running: readonly string[] } | undefined
 }
 
 /**
- * A till's part in a recovery. In a *round* the tills hand in what the cluster lacks, and one of them replays it. The
- * first round follows the restore. A till that comes later, and knows more, begins another.
- * @returns a function that takes the next step, and says when the restore epoch must be read again
+ * A till's part in a recovery. In a *round*, the tills upload the changes that the cluster is missing, and one till
+ * replays them. The first round follows the restore. A till that joins later with more changes starts another.
+ * @returns a function that takes the next step and returns when to reread the restore epoch
  */
 export function createRounds(options: RoundsOptions) {
   const { connection, replica, terminalId, journal, before, clock, log } = options
   let waiting: { eraId: string; since: number } | undefined
-  /** Counted as the preview of a restore counts them. */
+  /** Counted the same way as in the restore preview. */
   const cameBack = new Set<string>()
 
   async function afterHandingIn(reading: EpochReading, restoreEpoch: RestoreEpoch): Promise<RestoreEpoch> {
@@ -79,7 +79,7 @@ export function createRounds(options: RoundsOptions) {
       return
     const { round: _over, ...restoreEpoch } = reading.era
     const outcome = { at: instantOf(clock), changes: (restoreEpoch.outcome?.changes ?? 0) + cameBack.size }
-    // The journals of sales reach further back, and asking for them names the tills that are off.
+    // The sales journals go further back, and requesting them reveals which tills are off.
     const asking = restoreEpoch.outcome ? undefined : await askToCompare(connection, terminalId)
     await writeRestoreEpoch(connection, reading, { ...restoreEpoch, outcome }, asking)
     log.warn(
@@ -92,7 +92,7 @@ export function createRounds(options: RoundsOptions) {
     const { era: restoreEpoch } = reading
     const write = (next: RestoreEpoch | undefined) =>
       writeRestoreEpoch(connection, reading, next).then(() => 'now' as const)
-    // A till of 0.10.0 would sell during a round.
+    // A 0.10.0 till would keep selling during a round.
     const keepsJournals = reaches(replica.state, formatVersions.changes)
     if (!restoreEpoch) return keepsJournals ? write(firstRestoreEpoch(reading)) : 'never'
     if (reading.wentBack)
@@ -110,7 +110,7 @@ export function createRounds(options: RoundsOptions) {
     }
     if (round.replayer === terminalId) return finish({ ...reading, era: restoreEpoch }).then(() => 'now')
     if (round.replayer ? replica.state.presences.has(round.replayer) : isWaiting(restoreEpoch)) return 'soon'
-    // Without its own presence, this till would be taken for a dead replayer.
+    // Without its own presence key, this till would be mistaken for a dead replayer.
     if (!replica.state.presences.has(terminalId)) return 'soon'
     return write({ ...restoreEpoch, round: { ...round, replayer: terminalId } })
   }

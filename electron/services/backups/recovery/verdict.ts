@@ -14,7 +14,7 @@ import {
 
 const { recovered, audit, gift } = keyspace
 
-/** What becomes of a change, and which of its writes are carried out. */
+/** The outcome for a change, and which of its writes are applied. */
 export interface RecoveryVerdict {
   is: 'there' | 'back' | 'back-without-record' | 'conflict'
   writes: JournalledWrite[]
@@ -22,9 +22,9 @@ export interface RecoveryVerdict {
 
 export interface RecoverySnapshot {
   era: RestoreEpoch
-  /** The change's keys and its `recovered` mark, as far as they exist. */
+  /** The change's keys and its `recovered` mark, where they exist. */
   keys: ReadonlyMap<string, KeyValue>
-  /** False if it claims a place that cannot be sold any more. */
+  /** False if the change claims a place that can no longer be sold. */
   hasPlaces: boolean
 }
 
@@ -37,7 +37,7 @@ export function verdictOn(change: JournalledChange, found: RecoverySnapshot): Re
     change.writes.filter(({ key }) => ways.includes(comesBack(key)))
   const trail = those('trail')
   const own = those('alone', 'with-trail')
-  // In the first round nobody has worked yet, so the journal's value is the newest.
+  // In the first round there are no new changes yet, so the journal's value is the newest.
   const newest = those('newest').filter(write => !restoreEpoch.outcome || isAsFound(write))
   const fitsTrail = trail.every(isAsFound)
   const fits = hasPlaces && own.every(isAsFound)
@@ -45,18 +45,19 @@ export function verdictOn(change: JournalledChange, found: RecoverySnapshot): Re
   if (fits && fitsTrail) return { is: 'back', writes: [...own, ...newest, ...trail] }
   if (fits && standsAlone) return { is: 'back-without-record', writes: [...own, ...newest] }
   const isBooking = own.some(({ key }) => gift.parts(key))
-  // The record of a change without money is true even if the change lost. With it, the till's later sales still fit.
+  // The audit record of a non-monetary change stays valid even if the change conflicts. Keeping it lets the till's later
+  // sales still apply.
   const record = standsAlone && !isBooking && fitsTrail ? trail : []
   return { is: 'conflict', writes: [...own.filter(({ erases }) => erases), ...record] }
 }
 
-/** A change that an earlier recovery made is there if its original is. It names that by the mark that it wrote. */
+/** A change made by an earlier recovery is present if its original is. The mark that it wrote identifies the original. */
 function isThere(change: JournalledChange, { era: restoreEpoch, keys }: RecoverySnapshot): boolean {
   const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(restoreEpoch, positionOf(id))
   const isWritten = ({ key, value }: JournalledWrite) => lasting(key, keys.get(key)) === value
   return (
     [idOf(change), ...originalsOf(change)].some(isDone) ||
-    // An erasure that finds nothing is replayed all the same, so that the journals have it for the next backup.
+    // Replay an erasure even if there is nothing to erase, so that the journals keep it for the next backup.
     change.writes.every(write => !write.erases && isWritten(write)) ||
     change.writes.some(write => write.value && audit.parts(write.key) && isWritten(write))
   )

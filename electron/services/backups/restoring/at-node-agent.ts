@@ -3,7 +3,7 @@ import { coded } from '#shared/languages/coded'
 import { BackupFailure } from '../../../cluster/etcd/backup/failure'
 import type { NodeAgent } from '../../../cluster/node-agent'
 
-/** Restores a backup in a venue whose computers are the cluster. This one becomes the main one. @throws BackupFailure */
+/** Restores a backup in a venue whose computers form the cluster. This computer becomes the primary. @throws BackupFailure */
 export const restoreAt = (
   nodeAgent: NodeAgent,
   backup: { path: string; owed: unknown; seen?: number },

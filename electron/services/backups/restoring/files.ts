@@ -21,7 +21,7 @@ export type BackupFolderListing = {
 }
 
 /**
- * What can be restored from a path that somebody typed: that file, or the folder's files that end in `.db` or `.db.age`.
+ * The backups at a user-entered path: the file itself, or the folder's files ending in `.db` or `.db.age`.
  * @param usual the till's backup folder, which does not exist before its first backup
  * @throws BackupFailure; Refusal `BAD_PATH`
  */
@@ -50,7 +50,7 @@ export async function findBackup({ folder, name }: ChosenBackup): Promise<Backup
   return file
 }
 
-/** Remembers the check of the last file while that stays as it is, so that a restore does not repeat its preview's. */
+/** Caches the last file's check while the file is unchanged, so that a restore does not repeat the check from its preview. */
 export function checkingOnce<Found>(check: (path: string) => Promise<Found>) {
   let last: { mark: string; found: Found } | undefined
   return async ({ folder, name }: ChosenBackup): Promise<Found> => {

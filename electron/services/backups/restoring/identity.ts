@@ -10,10 +10,10 @@ import { doneIn, journalName } from '../../selling'
 import { openChangeJournal } from '../changes/journal'
 import { readRestoreEpoch } from '../recovery/restore-epoch'
 
-/** A data folder has one till for each venue that it has been in, each in its own subfolder. */
+/** A data folder has one till for each venue that it has belonged to, each in its own subfolder. */
 interface IdentityFolders {
   dataDir: string
-  /** The subfolder that the till's access names. Default: the data folder itself. */
+  /** The subfolder specified in the till's connection settings. Default: the data folder itself. */
   folder?: string | undefined
   log: Log
 }
@@ -22,8 +22,8 @@ interface IdentityFolders {
 type VenueIdentity = VenueMarks & { clusterId?: string }
 
 /**
- * Whether the till in `ownDir` belongs to a venue; undefined if nothing tells. Paths and computer names prove nothing:
- * they change, and a new computer often gets those of the one that it replaces.
+ * Whether the till in `ownDir` belongs to a venue, or undefined if there is no evidence. Paths and computer names prove
+ * nothing: they change, and a replacement computer often inherits them.
  */
 export async function belongsTo(
   venue: VenueIdentity,
@@ -40,10 +40,10 @@ export async function belongsTo(
     .catch(() => undefined)
   if (record?.ticketKeys?.some(({ publicKey }) => publicKey === ownKey)) return true
 
-  // The till, or its key, may be younger than the backup.
+  // The till, or its key, may be newer than the backup.
   const houseId = venue.houseId && (await venueOfJournal(ownDir, log))
   if (houseId && houseId === venue.houseId) return true
-  // A venue that went back to a backup below level 5 has a new id.
+  // A venue restored from a backup below format version 5 has a new id.
   if (houseId) return !record && (await hasSoldFor(venue, ownDir)) ? undefined : false
   const seen = await kept.clusterSeen.read()
   if (seen && seen === venue.clusterId) return undefined
@@ -56,7 +56,7 @@ async function venueOfJournal(ownDir: string, log: Log): Promise<string | undefi
   return undefined
 }
 
-/** Whether the till sold for one of the venue's events before the venue got its id. Both ids begin with their time. */
+/** Whether the till sold tickets for one of the venue's events before the venue got its id. Both ids start with a timestamp. */
 async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: string): Promise<boolean> {
   const known = new Set(eventIds)
   for await (const { order } of doneIn(join(ownDir, journalName)))
@@ -65,9 +65,9 @@ async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: str
 }
 
 /**
- * The subfolder with this computer's till in a venue; undefined if it needs a new one. A computer that joins another does
- * not look at the till of its own nodes, since it may be a clone of that computer.
- * @throws DataFolderFailure if the identity that was last in use is unreadable
+ * The subfolder of this computer's till for a venue, or undefined if it needs a new one. When joining another computer,
+ * the till for its own nodes is ignored, since this computer may be a clone of the other.
+ * @throws DataFolderFailure if the last-used identity is unreadable
  */
 export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: IdentityFolders) {
   const last = await lastTillFolder(dataDir, folder)
@@ -79,7 +79,7 @@ export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = ''
   return belongs === false ? undefined : last
 }
 
-/** Chooses where the till keeps its files in this cluster's venue, and notes that for commands. @returns the path */
+/** Chooses where the till keeps its files for this cluster's venue, and records the choice for commands. @returns the path */
 export async function chooseOwnDir(connection: Connection, folders: IdentityFolders): Promise<string> {
   const { dataDir, folder = '', log } = folders
   const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readRestoreEpoch(connection)])
@@ -103,7 +103,7 @@ export const marksIn = ({ state }: Replica) => ({
   tills: [...state.terminals.values()],
 })
 
-/** Calls `leave` when another venue has taken the place of the replica's. @returns a function that stops this */
+/** Calls `leave` when the replica's venue is replaced by another. @returns a function that unsubscribes */
 export function onAnotherVenue(replica: Replica, leave: () => void): () => void {
   const own = marksIn(replica)
   return replica.onChange(({ anew }) => {

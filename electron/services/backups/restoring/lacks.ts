@@ -19,16 +19,16 @@ import { openChangeJournal } from '../changes/journal'
 
 const { audit } = keyspace
 
-/** Something that was done after a backup. Those with the same `thing` count as one, such as a card sale's steps. */
+/** An action performed after a backup. Actions with the same `thing`, such as the steps of a card sale, count as one. */
 interface Later {
   kind: LackedKind
   thing: string
-  /** The basket that it has made out of another one. */
+  /** The basket that this action created from another basket. */
   basketId?: unknown
   paid?: { currency: string; amountMinor: number } | undefined
 }
 
-/** By the hash of the audit record, or the id of the order or step. */
+/** Keyed by the hash of the audit record, or by the id of the order or step. */
 export type Laters = Map<string, Later>
 
 const kindOfAction: Record<string, LackedKind | undefined> = {
@@ -85,7 +85,7 @@ export function laterOf(backup: SequencesByTerminal, record: AuditRecord): Later
 
 const recordsAtOnce = 500
 
-/** What the running venue has beyond a backup. Numbers of audit records outlast a restore, and revisions do not. */
+/** The actions in the running venue that a backup lacks. Uses audit record numbers, which survive a restore, unlike revisions. */
 export async function laterInVenue(backup: VenueInBackup, connection: Connection): Promise<Laters> {
   const laters: Laters = new Map()
   for (const [till, { lastAudit }] of Object.entries(await readAllSequences(connection)))
@@ -97,7 +97,7 @@ export async function laterInVenue(backup: VenueInBackup, connection: Connection
   return laters
 }
 
-/** What a till's journal of changes has beyond a backup; undefined if it has nothing at all of that venue. */
+/** The actions in a till's change journal that a backup lacks. Undefined if the journal has nothing for that venue. */
 export async function laterInChanges(backup: VenueInBackup, ownDir: string, log: Log) {
   let laters: Laters | undefined
   const isLater = ({ key }: { key: string }) => {
@@ -117,7 +117,7 @@ async function* doneAt(ownDir: string) {
   for (const folder of ['', ...Object.values(hostedFolders)]) yield* doneIn(join(ownDir, folder, journalName))
 }
 
-/** The orders and steps that a till's journals of sales have beyond a backup; undefined if the till has never sold. */
+/** The orders and steps in a till's sales journals that a backup lacks. Undefined if the till has never made a sale. */
 export async function laterInSales(backup: VenueInBackup, ownDir: string) {
   let laters: Laters | undefined
   for await (const { order, operationId } of doneAt(ownDir)) {
@@ -133,7 +133,7 @@ export async function laterInSales(backup: VenueInBackup, ownDir: string) {
   return laters
 }
 
-/** Adds up by kind. @param journaled those that this till brings back */
+/** Totals the actions by kind. @param journaled the actions that this till can recover */
 export function tally(laters: Laters, journaled: Laters): Lacked[] {
   const known = new Set([...journaled.values()].map(({ thing }) => thing))
   return lackedKind.options.flatMap(kind => {

@@ -16,7 +16,7 @@ import { newSale, seats } from '../../../tools/testing/terminal'
 import { openSmallVenue } from '../../../tools/testing/venue'
 import { mailWrites } from '../../mail/outbox'
 
-it('names the baskets that will be lost, and without a mail server doubts only the emails that were tried', async () => {
+it('lists the baskets that will be lost and, without a mail server, marks only attempted emails as uncertain', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-left-behind-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await using till = await launchApp(join(folder, 'till'), { endpoints: [] })

@@ -40,7 +40,7 @@ async function restore(page: TerminalClient, chosen: ChosenBackup) {
   return progress()
 }
 
-it('counts before and after alike, keeps the newest verified backup, and knows a backup that has more than the venue', async () => {
+it('gives the same counts before and after, keeps the newest verified backup, and detects a backup that is ahead of the venue', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-preview-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await using till = await launchApp(join(folder, 'till'))
@@ -63,7 +63,7 @@ it('counts before and after alike, keeps the newest verified backup, and knows a
     by: 'device',
     outcome: 'charged',
   })
-  // A backup is named by its second.
+  // Backup names have a resolution of one second.
   await vi.waitUntil(() => Date.now() > Date.parse(older.takenAt ?? '') + 1_000, untilRecovered)
   const newer = await backUp(page)
 

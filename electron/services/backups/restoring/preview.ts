@@ -11,8 +11,8 @@ import { belongsTo, marksIn, tillFolderFor } from './identity'
 import { type Laters, laterInChanges, laterInSales, laterInVenue, tally } from './lacks'
 
 /**
- * What restoring a backup onto a data folder's own nodes would do.
- * @param running absent where no venue runs on them
+ * Previews the effect of restoring a backup onto a data folder's own nodes.
+ * @param running absent if no venue is running on them
  */
 export async function previewOf(
   { house: venue, orders, violations }: CheckedBackup,
@@ -32,7 +32,7 @@ export async function previewOf(
     ownDir && ((await laterInChanges(venue, ownDir, log)) ?? (await laterInSales(venue, ownDir)))
   const journaled: Laters = inJournal || new Map()
 
-  // Nobody waits for a till that was given up, or has never run.
+  // Do not wait for a till that was written off or has never run.
   const tills = (live ? marksIn(live.replica) : venue).tills
     .filter(({ terminalId, hostedBy, comparedWith }) => terminalId !== ownId && !hostedBy && comparedWith)
     .map(({ terminalId, name }) => ({
@@ -69,7 +69,7 @@ function putAsideBy(laters: Laters, { baskets }: ReplicaState): RestorePreview['
   )
 }
 
-/** A cluster that does not answer any more can be restored too. */
+/** An unreachable cluster can be restored too. */
 function unlessSilent(error: unknown): undefined {
   if (!(error instanceof ClusterFailure)) throw error
 }

@@ -5,7 +5,7 @@ import type { Unknown } from '../../../platform/os/model'
 
 let listing: Promise<RemovableDrive[] | Unknown> | undefined
 
-/** A drive that hangs blocks one of the four file threads, which sales need. So listings never overlap. */
+/** A hung drive blocks one of the four file I/O threads that sales also need, so only one listing runs at a time. */
 export function removableDrives(): Promise<RemovableDrive[] | Unknown> {
   listing ??= list().finally(() => {
     listing = undefined

@@ -9,9 +9,12 @@ import { writeWhole } from '../../../platform/files/write-whole'
 import { mkdir } from '../../../platform/os/file-system'
 import { requireReadable } from '../folder-answers'
 
-/* The files are those of age (age-encryption.org), with the key as the passphrase, so they open without this application too. */
+/*
+ * Files use the age format (age-encryption.org) with the key as the passphrase, so they can be opened without this
+ * application.
+ */
 
-/** The key is drawn and long, so making it slow to try would only stall the counter. */
+/** The key is long and random, so a higher work factor would only stall the counter. */
 const workFactor = 10
 
 const streamOf = (path: string) => Readable.toWeb(createReadStream(path)) as ReadableStream<Uint8Array>
@@ -27,7 +30,7 @@ export async function encryptInto(folder: string, backup: string, key: string): 
   ).catch(error => Promise.reject(fileFailure(folder, error)))
 }
 
-/** @param typed the key, with or without its dashes. @returns where the backup is then. @throws BackupFailure */
+/** @param typed the key, with or without its dashes. @returns the path of the decrypted backup. @throws BackupFailure */
 export async function decryptInto(folder: string, path: string, typed: string) {
   await requireReadable(path)
   await stat(path).catch(error => Promise.reject(fileFailure(path, error)))

@@ -17,8 +17,8 @@ const setting = keyspace.config.stick
 const subject = setting.key()
 
 /**
- * Writes an encrypted backup to a stick, and tells every till when that was.
- * @param backUp takes an unencrypted backup in `backupFolder`, and gives its path
+ * Writes an encrypted backup to a USB drive, and announces the time to every till.
+ * @param backUp takes an unencrypted backup in `backupFolder` and returns its path
  * @throws BackupFailure
  */
 export async function writeToStick(
@@ -30,7 +30,7 @@ export async function writeToStick(
   const [{ dev }, mountPoint] = await Promise.all([stat(folder), mountPointOf(folder)]).catch(error =>
     Promise.reject(fileFailure(folder, error)),
   )
-  // The folder of a stick that is not plugged in may still be there.
+  // The mount point may still exist after a USB drive is unplugged.
   if (await isOwnDisk(mountPoint, dataDir)) throw new BackupFailure('missing', coded.backup.noStick(folder))
   if (dev === (await deviceOf(backupFolder)))
     throw new BackupFailure('denied', coded.backup.holdsBackupFolder(backupFolder))
@@ -39,7 +39,7 @@ export async function writeToStick(
   const stickKey = await keyOfVenue(connection)
   const backup = await backUp()
   await requireMounted(mountPoint)
-  // If the drive has gone meanwhile, that is the message, whatever became of the file.
+  // If the drive was removed during the write, report that, whether or not the write succeeded.
   await encryptInto(folder, backup, stickKey).finally(() => requireMounted(mountPoint))
   await auditLog.administer({
     compare: [],
@@ -48,7 +48,10 @@ export async function writeToStick(
   })
 }
 
-/** The drive that the next backup goes to. A missing folder is created in its parent; without that, the backup fails. */
+/**
+ * The drive that the next backup goes to. A missing folder is created in its parent; if the parent is missing too, the
+ * backup fails.
+ */
 async function deviceOf(backupFolder: string): Promise<number | undefined> {
   await requireAnswer(backupFolder)
   const found = await stat(backupFolder)
@@ -57,7 +60,7 @@ async function deviceOf(backupFolder: string): Promise<number | undefined> {
   return found?.dev
 }
 
-/** The key is stored before the first backup for a stick, so a venue that is restored from one keeps it. */
+/** The key is stored before the first backup to a USB drive, so a venue restored from that backup keeps the same key. */
 async function keyOfVenue(connection: Connection): Promise<string> {
   const known = await connection.get(subject)
   if (known) return setting.read(known).stickKey

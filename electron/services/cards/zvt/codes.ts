@@ -16,11 +16,11 @@ export const control = {
   printLine: 0x06d1,
   printBlock: 0x06d3,
   accepted: 0x8000,
-  /** Its second byte is a result. */
+  /** The second byte is a result code. */
   refused: 0x8400,
 } as const
 
-/** The numbers of ISO 4217 for the currencies that the driver asks for. */
+/** The ISO 4217 numeric codes of the currencies that the driver supports. */
 export const currencyNumbers: Partial<Record<string, number>> = {
   CHF: 756,
   CZK: 203,
@@ -45,10 +45,10 @@ const problems = new Map<number, CardProblem>([
   ...meaning<CardProblem>('declined', 0x64, 0x65, 0x6e, 0x71, 0x72, 0x73, 0x78, 0x79, 0x7a, 0xc3, 0xc5),
 ])
 
-/** Results below this one are the bank's. */
+/** Result codes below this one come from the bank. */
 const firstOwnResult = 0x64
 
-/** What a result other than 00 means. */
+/** Maps a non-zero result code to a failure. */
 export function failureOf(code: number): NotDone {
   const why = problems.get(code) ?? (code < firstOwnResult ? 'declined' : 'refused')
   return { is: 'not-done', why, code: code.toString(16).toUpperCase().padStart(2, '0') }
@@ -62,7 +62,7 @@ const statuses = new Map<number, CardStatus>([
   ...meaning<CardStatus>('card-unreadable', 0x0c),
 ])
 
-/** What an intermediate status means. Those from 41 to 67 all end with "Please remove card". */
+/** Maps an intermediate status code to a card status. Codes 41 to 67 all end with "Please remove card". */
 export function statusOf(code: number): CardStatus {
   if (code === 0x0b || (code >= 0x41 && code <= 0x67)) return 'remove-card'
   return statuses.get(code) ?? 'working'

@@ -4,11 +4,11 @@ import { type ZvtFields, fieldsIn, numberIn } from './fields'
 import { type ZvtConnection, LineFailure, type ZvtMessage } from './line'
 import { gatherReceipts } from './receipts'
 
-/** How long a terminal may be silent. */
+/** Timeouts for a terminal's responses. */
 export interface ZvtTimeouts {
-  /** Until it confirms a message: T3 of the specification. */
+  /** The time allowed to acknowledge a message (T3 in the specification). */
   confirmMs: number
-  /** Between two messages of a command, unless it asks for more: T4. */
+  /** The time allowed between two messages of a command, unless the terminal requests more (T4). */
   workMs: number
 }
 
@@ -18,7 +18,7 @@ export interface ZvtCommand {
 }
 
 export interface Reply {
-  /** The result: 00, or why the command was not carried out. */
+  /** The result code: 00 for success, otherwise the reason for the failure. */
   code: number
   /** The fields of the last status information. */
   status: ZvtFields
@@ -31,8 +31,8 @@ const none: ZvtFields = new Map()
 const isConfirmation = (message: ZvtMessage) => message.control >= control.accepted
 
 /**
- * Sends a command. The terminal confirms it, sends statuses and receipts, and ends with a completion or an abort. The
- * till confirms each of these.
+ * Sends a command. The terminal acknowledges it, sends statuses and receipts, and finishes with a completion or an abort.
+ * The till acknowledges each of these.
  * @throws LineFailure
  */
 export async function sendCommand(
@@ -63,7 +63,7 @@ export async function sendCommand(
   }
 }
 
-/** The result in a confirmation. `84 1E` has it as its data. */
+/** The result code in an acknowledgement. For `84 1E`, the code is in the data. */
 function refusalIn(message: ZvtMessage): number {
   const code = message.control & 0xff
   return code === (control.aborted & 0xff) ? (message.data[0] ?? code) : code
@@ -81,7 +81,7 @@ async function follow(
     const message = await line.next(waitMs)
     const { data } = message
     if (isConfirmation(message)) {
-      // It answers an abort. A terminal that has accepted one may send nothing more.
+      // This acknowledges an abort. After accepting an abort, a terminal might not send anything else.
       waitMs = refusalIn(message) === result.ok ? patience.confirmMs : patience.workMs
       continue
     }

@@ -8,7 +8,7 @@ const config = { sendsStatuses: 0x08, tillPrints: 0x86 }
 /** The bits of the service byte of "Repeat Receipt". */
 const service = { sendsStatus: 0x01, printsNothing: 0x02 }
 
-/** Says how wide the till's paper is (tag 12), and permits "Print Text-Block" (tags 26 and 0A). */
+/** Declares the till's paper width (tag 12), and permits "Print Text-Block" (tags 26 and 0A). */
 const abilities = [0x12, 1, ...bcd(receiptColumns, 1), 0x26, 4, 0x0a, 2, 0x06, 0xd3]
 
 /** The commands for one terminal and one currency. */

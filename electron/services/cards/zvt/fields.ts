@@ -15,12 +15,12 @@ export const field = {
   receiptNumber: 0x87,
 } as const
 
-/** A number as packed decimal digits. */
+/** Encodes a number as packed decimal. */
 export const bcd = (value: number | string, bytes: number): number[] => [
   ...Buffer.from(String(value).padStart(bytes * 2, '0'), 'hex'),
 ]
 
-/** @returns undefined if the field is missing, or has other digits than decimal ones */
+/** @returns undefined if the field is missing or contains non-decimal digits */
 export function numberIn(bytes: Buffer | undefined): number | undefined {
   const digits = bytes?.toString('hex') ?? ''
   return /^\d+$/.test(digits) ? Number(digits) : undefined
@@ -28,7 +28,7 @@ export function numberIn(bytes: Buffer | undefined): number | undefined {
 
 const sized = (size: number, ...fields: number[]) => fields.map(field => [field, size] as const)
 
-/** A field does not say how long it is, so the driver must also know those that it skips. */
+/** These fields have no length prefix, so the driver needs their sizes even to skip them. */
 const fixedBytes = new Map([
   ...sized(1, 0x01, 0x02, 0x03, 0x05, 0x19, 0x27, 0x8a, 0x8c, 0xa0),
   ...sized(2, 0x0d, 0x0e, 0x17, 0x3a, 0x49, 0x87),
@@ -40,7 +40,7 @@ const fixedBytes = new Map([
   ...sized(15, 0x2a),
 ])
 
-/** These fields begin with their length, in so many bytes of one decimal digit each. */
+/** These fields have a length prefix of this many bytes, each holding one decimal digit. */
 const lengthDigits = new Map([
   ...sized(2, 0x22, 0x23, 0x2d, 0x8b, 0xa7),
   ...sized(3, 0x24, 0x2e, 0x3c, 0x60, 0x9a, 0xaf),
@@ -48,7 +48,7 @@ const lengthDigits = new Map([
 
 export type ZvtFields = ReadonlyMap<number, Buffer>
 
-/** Reads fields up to the first that is unknown or cut off. */
+/** Reads fields up to the first unknown or truncated one. */
 export function fieldsIn(data: Buffer): ZvtFields {
   const fields = new Map<number, Buffer>()
   for (let at = 0; at < data.length; ) {
@@ -76,7 +76,7 @@ interface ByteSpan {
   end: number
 }
 
-/** A length below 128 is one byte. Otherwise that byte says how many bytes of length follow. */
+/** A length below 128 is a single byte. Otherwise, that byte gives the number of length bytes that follow. */
 function tlvSpan(data: Buffer, at: number): ByteSpan {
   const first = data[at] ?? 0
   const start = at + 1 + (first < 0x80 ? 0 : first & 0x7f)
@@ -85,7 +85,7 @@ function tlvSpan(data: Buffer, at: number): ByteSpan {
   return { start, end: start + length }
 }
 
-/** The values that have this tag, on the top level of a TLV container. */
+/** The values with this tag at the top level of a TLV container. */
 export function tagged(tag: number, data: Buffer = Buffer.alloc(0)): Buffer[] {
   const values: Buffer[] = []
   for (let at = 0; at < data.length; ) {

@@ -13,22 +13,22 @@ const deaf: CardListener = { status() {}, receipt() {} }
 /** A connection on which the terminal has accepted the till. */
 interface ZvtSession {
   deviceId: string
-  /** Its status byte asks for an initialisation or a diagnosis. Many terminals take payments all the same. */
+  /** The terminal's status byte requests an initialisation or a diagnosis. Many terminals accept payments regardless. */
   needsService: boolean
   commands: ZvtCommands
   send(command: ZvtCommand, listener?: Parameters<typeof sendCommand>[3]): Promise<Reply>
 }
 
 /**
- * Drives a card terminal with the ZVT protocol over TCP. docs/internals/cards.md says which parts of it.
- * @param closing ends every connection
+ * Controls a card terminal using the ZVT protocol over TCP. See docs/internals/cards.md for the supported subset.
+ * @param closing closes every connection
  */
 export function zvtDriver(
   terminal: CardTerminalSettings,
   closing: AbortSignal,
   patience = specified,
 ): Driver {
-  /** Registers at the terminal, and runs `work`. A failure of the connection is returned as `not-done`. */
+  /** Registers with the terminal and runs `work`. A connection failure is returned as `not-done`. */
   async function inSession<T>(
     currency: string,
     work: (session: ZvtSession) => Promise<T>,
@@ -103,7 +103,7 @@ export function zvtDriver(
   }
 }
 
-/** Asks for the terminal's last transaction. One that has none, or does not know the command, gives no fields. */
+/** Requests the terminal's last transaction. Returns no fields if there is none or the terminal does not support the command. */
 async function lastTransaction(session: ZvtSession): Promise<{ mark: CardTraceMark; status: ZvtFields } | NotDone> {
   const { code, status } = await session.send(session.commands.lastStatus)
   if (status.size === 0 && failureOf(code).why === 'busy') return failureOf(code)

@@ -1,13 +1,13 @@
 import { connect } from 'node:net'
 import type { CardProblem } from '#shared/cards/card-terminal'
 
-/** One message ("APDU"): two bytes of control, the length, and the data. Over TCP nothing else frames it. */
+/** One message ("APDU"): two control bytes, the length, and the data. There is no other framing over TCP. */
 export interface ZvtMessage {
   control: number
   data: Buffer
 }
 
-/** The connection has ended, or is of no use. */
+/** The connection is closed or unusable. */
 export class LineFailure extends Error {
   override readonly name = 'LineFailure'
   constructor(readonly why: Extract<CardProblem, 'unreachable' | 'silent' | 'not-a-terminal'>) {
@@ -20,17 +20,17 @@ export interface ZvtConnection {
   send(control: number, data?: readonly number[]): void
   /** @throws LineFailure */
   next(withinMs: number): Promise<ZvtMessage>
-  /** Gives the message that is being waited for only so much longer. */
+  /** Shortens the timeout for the message currently being awaited. */
   hurry(withinMs: number): void
   close(): void
 }
 
-/** The first bytes of all messages that a terminal sends. */
+/** The possible first bytes of a message from a terminal. */
 const classes = [0x04, 0x06, 0x80, 0x84]
-/** In place of a length, it says that two bytes of length follow, the lower one first. */
+/** In the length position, this value means that a two-byte little-endian length follows. */
 const longLength = 0xff
 
-/** Begins to connect. A failure shows at the first `next`. @param closing ends the connection */
+/** Starts connecting. A failure surfaces on the first call to `next`. @param closing closes the connection */
 export function openLine({ host, port }: { host: string; port: number }, closing: AbortSignal): ZvtConnection {
   const socket = connect({ host, port, noDelay: true })
   let received = Buffer.alloc(0)

@@ -4,36 +4,40 @@ import { failureOf, result } from './codes'
 import type { Reply } from './command'
 import { type ZvtFields, field, numberIn } from './fields'
 
-/** The order of the sums in an end of day. Each has one byte of count and six of amount, after two receipt numbers. */
+/**
+ * The order of the totals in an end of day. They follow two receipt numbers, and each has a one-byte count and a six-byte
+ * amount.
+ */
 const brands = ['girocard', 'JCB', 'Mastercard', 'American Express', 'Visa', 'Diners', 'other']
-/** A trace number has six digits, and then begins again. */
+/** Trace numbers have six digits and wrap around. */
 const lastTrace = 999_999
 const unknown = { is: 'unknown' } as const
 
-/** The terminal's id, a slash, and its number of the receipt. */
+/** The terminal's id, a slash, and the terminal's receipt number. */
 const referenceOf = (deviceId: string, receiptNumber: Buffer) =>
   `${deviceId}/${receiptNumber.toString('hex')}`
 
-/** The receipt number in a reference, if this terminal gave it. */
+/** The receipt number in a reference, if this terminal issued it. */
 export const receiptNumberIn = (reference: string | undefined, deviceId: string): string | undefined =>
   reference?.match(new RegExp(`^${deviceId}/(\\d{4})$`))?.[1]
 
-/** The result of a command: that of its end, or else that of its status information. */
+/** A command's result code, taken from its final message or, failing that, from its status information. */
 export const resultOf = ({ code, status }: Reply): number =>
   code || (status.get(field.result)?.[0] ?? result.ok)
 
-/** What a command's reply says about its task. */
+/** Derives a task's outcome from the command's reply. */
 export function outcomeOf(task: Task, deviceId: string, reply: Reply): CardOutcome {
   const code = resultOf(reply)
   const isApproved = reply.status.get(field.result)?.[0] === result.ok
-  // An approval that ends with an abort, or a completion without an approval, says nothing certain.
+  // An approval followed by an abort, or a completion without an approval, is inconclusive.
   if (isApproved !== (code === result.ok)) return unknown
   return isApproved ? doneOf(task, deviceId, reply.status) : failureOf(code)
 }
 
 /**
- * What the terminal's last transaction says about a task whose answer was lost. It is the task only if it is the very
- * next one after `before`, so that neither the payment of the customer before nor a reversal is taken for it.
+ * Derives the outcome of a task whose response was lost from the terminal's last transaction. That transaction matches
+ * only if it immediately follows `before`, so the previous customer's payment or a reversal is never mistaken for the
+ * task.
  */
 export function outcomeSince(task: Task, before: CardTraceMark, now: CardTraceMark, last: ZvtFields): CardOutcome {
   if (before.deviceId !== now.deviceId || before.trace === undefined) return unknown
@@ -54,10 +58,10 @@ function doneOf(task: Task, deviceId: string, status: ZvtFields): CardOutcome {
       deviceId,
       ...(amountMinor !== undefined && { totals: totalsOf(amountMinor, status) }),
     }
-  // A card may cover only a part. More than the amount is a tip, which is not the till's.
+  // A card may cover only part of the amount. Any excess is a tip, which the till does not record.
   if (amountMinor !== undefined && amountMinor < task.amountMinor) return unknown
   const receiptNumber = status.get(field.receiptNumber)
-  // A hidden digit is an E, and an F fills the last byte.
+  // A masked digit is an E, and an F pads the last byte.
   const cardLastFour = /(\d{4})f?$/.exec(status.get(field.cardNumber)?.toString('hex') ?? '')?.[1]
   return {
     is: 'done',

@@ -1,12 +1,12 @@
 import { field, fieldsIn, tagged } from './fields'
 
 const tag = { line: 0x07, lines: 0x25 }
-/** The first byte of a printed line. After `feed` comes the number of empty lines. */
+/** The attribute byte that starts a printed line. `feed` is followed by the number of blank lines. */
 const attribute = { feed: 0xff, last: 0x80, centred: 0x40 }
-/** The terminal is asked for lines that fit the narrowest roll. */
+/** The line width requested from the terminal, chosen to fit the narrowest paper roll. */
 export const receiptColumns = 32
 
-/** The letters of code page 437 from 80 on, as far as receipts use them. */
+/** The characters of code page 437 from 0x80 upwards, as far as receipts need them. */
 const upperLetters = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ'
 const sharpS = 0xe1
 const latinLetters = 'ÖÜßàâäçèéêëîïôöùûü'
@@ -15,7 +15,8 @@ function letterOf(byte: number): string {
   if (byte < 0x20 || byte === 0x7f) return ' '
   if (byte < 0x80) return String.fromCharCode(byte)
   if (byte === sharpS) return 'ß'
-  // Some terminals send ISO 8859-1. Its letters lie where code page 437 has lines and Greek, which no receipt needs.
+  // Some terminals send ISO 8859-1. Its letters overlap the box-drawing and Greek characters of code page 437, which
+  // receipts never use.
   return (
     upperLetters[byte - 0x80] ??
     (latinLetters.includes(String.fromCharCode(byte)) ? String.fromCharCode(byte) : '?')
@@ -24,7 +25,7 @@ function letterOf(byte: number): string {
 
 const textOf = (bytes: Buffer) => Array.from(bytes, letterOf).join('').trimEnd()
 
-/** Puts the terminal's print commands together, and hands over each receipt when it is whole. */
+/** Assembles the terminal's print commands into receipts, and emits each receipt once it is complete. */
 export function gatherReceipts(onReceipt: (lines: string[]) => void) {
   let lines: string[] = []
   const end = () => {
@@ -32,9 +33,9 @@ export function gatherReceipts(onReceipt: (lines: string[]) => void) {
     lines = []
   }
   return {
-    /** Hands over a receipt whose last line was not marked. */
+    /** Flushes a receipt whose last line was not marked. */
     end,
-    /** Takes "Print Line". */
+    /** Handles "Print Line". */
     line(data: Buffer) {
       const [look = 0, feeds = 1] = data
       if (look === attribute.feed) return void lines.push(...Array<string>(feeds).fill(''))
@@ -43,7 +44,7 @@ export function gatherReceipts(onReceipt: (lines: string[]) => void) {
       lines.push(text && ' '.repeat(indent) + text)
       if (look > attribute.last) end()
     },
-    /** Takes "Print Text-Block", which is one receipt. */
+    /** Handles "Print Text-Block", which contains one receipt. */
     block(data: Buffer) {
       const texts = tagged(tag.lines, fieldsIn(data).get(field.tlv))
       lines.push(...texts.flatMap(text => tagged(tag.line, text)).map(textOf))

@@ -42,15 +42,15 @@ function start(settings: Partial<CardTerminalSettings> = {}, patience = patient)
   }
 }
 
-describe('the bytes', () => {
-  it('of a payment and of a reversal are those of the specification', () => {
+describe('the wire format', () => {
+  it('of a payment and a reversal matches the specification', () => {
     const commands = commandsFor({ password: '123456', printsAtTill: true }, 978)
     const hex = ({ data }: { data: readonly number[] }) => Buffer.from(data).toString('hex')
     expect(hex(commands.authorise(380))).toBe('04000000000380490978')
     expect(hex(commands.reverse('0231', 380))).toBe('12345687023104000000000380490978')
   })
 
-  it('of a status are read up to a field that is unknown or cut off', () => {
+  it('of a status is parsed up to the first unknown or truncated field', () => {
     for (const rest of ['5501', '040000', '0682ffff', '22f1'])
       expect([...fieldsIn(Buffer.from(`27000b000975${rest}`, 'hex')).keys()]).toEqual([
         field.result,
@@ -60,7 +60,7 @@ describe('the bytes', () => {
 })
 
 describe('a payment', () => {
-  it.each([true, false])('tells its statuses, and hands over both receipts (in blocks: %s)', async blocks => {
+  it.each([true, false])('reports its statuses and delivers both receipts (in blocks: %s)', async blocks => {
     device.behaviour.printsBlocks = blocks
     const { run, statuses, receipts } = start()
     expect(await run()).toEqual({ is: 'done', reference: `${deviceId}/0002`, cardLastFour: '4711' })
@@ -69,7 +69,7 @@ describe('a payment', () => {
     expect(receipts[1]).toContain('Betrag                 EUR 16,00')
   })
 
-  it('leaves the printing to a terminal that is to do it', async () => {
+  it('leaves printing to a terminal that is configured to print', async () => {
     const { run, receipts } = start({ printsAtTill: false })
     expect(await run()).toMatchObject({ is: 'done' })
     expect(receipts).toEqual([])
@@ -78,7 +78,7 @@ describe('a payment', () => {
   it.each([
     ['declines', { why: 'declined', code: '05' }],
     ['cancels', { why: 'aborted' }],
-  ] as const)('is not done if the card %s', async (happens, outcome) => {
+  ] as const)('fails if the card %s', async (happens, outcome) => {
     device.plan(happens)
     expect(await start().run()).toMatchObject({ is: 'not-done', ...outcome })
     expect(device.books.made()).toEqual([])
@@ -91,7 +91,7 @@ describe('a payment', () => {
     expect(device.books.made()).toEqual([])
   })
 
-  it('is done if the abort comes too late', async () => {
+  it('succeeds if the abort arrives too late', async () => {
     const { run, aborting } = start()
     void device.nextCard().then(happens => {
       happens('too-late')
@@ -101,8 +101,8 @@ describe('a payment', () => {
   })
 })
 
-describe('a payment without an answer', () => {
-  it('is found charged, and gets its receipts, if the connection broke after the charge', async () => {
+describe('a payment without a response', () => {
+  it('is recovered as charged, with its receipts, if the connection dropped after the charge', async () => {
     device.plan('cut-after-charge')
     const { run, findOut, receipts } = start()
     expect(await run()).toEqual({ is: 'no-answer' })
@@ -110,7 +110,7 @@ describe('a payment without an answer', () => {
     expect(receipts).toHaveLength(2)
   })
 
-  it('is not taken for the payment before it, which had the same amount', async () => {
+  it('is not mistaken for the previous payment of the same amount', async () => {
     device.plan('approves', 'cut-before-charge')
     const { run, findOut } = start()
     await run()
@@ -118,18 +118,18 @@ describe('a payment without an answer', () => {
     expect(await findOut()).toEqual({ is: 'not-done', why: 'lost' })
   })
 
-  it('is not called ready at a terminal that asks for an initialisation', async () => {
+  it('is not reported as ready if the terminal requests an initialisation', async () => {
     device.behaviour.statusByte = '03'
     const driver = zvtDriver(device.settings, new AbortController().signal, patient)
     expect(await driver.signOn('EUR')).toEqual({ is: 'not-done', why: 'needs-service' })
   })
 
-  it('waits for a registration that takes longer than a confirmation may', async () => {
+  it('waits for a registration that exceeds the acknowledgement timeout', async () => {
     device.behaviour.registersInMs = 2_500
     expect(await start({}, { ...patient, confirmMs: 2_000 }).run()).toMatchObject({ is: 'done' })
   })
 
-  it('ends when the terminal has been silent for too long, which takes time', async () => {
+  it('times out when the terminal is unresponsive for too long, which takes time', async () => {
     device.plan('falls-silent')
     const { run, findOut } = start({}, { ...patient, workMs: 50 })
     expect(await run()).toEqual({ is: 'no-answer' })
@@ -139,7 +139,7 @@ describe('a payment without an answer', () => {
   it.each([
     ['has reversed it by itself', 'reverses-itself', true],
     ['cannot tell of its last transaction', 'cut-after-charge', false],
-  ] as const)('is left to a person if the terminal %s', async (_, happens, repeats) => {
+  ] as const)('needs a manual decision if the terminal %s', async (_, happens, repeats) => {
     device.behaviour.repeats = repeats
     device.plan(happens)
     const { run, findOut } = start()
@@ -148,7 +148,7 @@ describe('a payment without an answer', () => {
   })
 })
 
-it('gives money back by a reversal, and by a refund once the day is closed', async () => {
+it('refunds by reversal, or by a separate refund once the day is closed', async () => {
   const { run } = start()
   await run()
   await run({ amountMinor: 900 })
@@ -162,7 +162,7 @@ it('gives money back by a reversal, and by a refund once the day is closed', asy
   expect(device.books.made().slice(2)).toEqual(['reversal 1600', 'end-of-day 900', 'refund 900'])
 })
 
-it('never reverses by a receipt number that another terminal gave', async () => {
+it('never reverses using a receipt number from another terminal', async () => {
   const { run } = start()
   await run()
   await run({ does: 'give-back', reverses: '11112222/0002' })
@@ -190,24 +190,24 @@ describe('nothing is sent', () => {
     return answer.is === 'not-done' && answer.why
   }
 
-  it('to a port on which nothing listens', async () => {
+  it('to a closed port', async () => {
     const server = createServer()
     const port = await portOf(server)
     await once(server.close(), 'close')
     expect(await problemOf(start({ port }))).toBe('unreachable')
   })
 
-  it('to a web server, or to something that answers rubbish', async () => {
+  it('to a web server, or to a peer that responds with garbage', async () => {
     const ports = [await portOf(createWebServer()), await answering('deadbeef'), await answering('060f00')]
     for (const port of ports) expect(await problemOf(start({ port }))).toBe('not-a-terminal')
   })
 
-  it('to something that answers half a message, which takes time', async () => {
+  it('to a peer that responds with half a message, which takes time', async () => {
     const port = await answering('8000ff')
     expect(await problemOf(start({ port }, { ...patient, confirmMs: 200 }))).toMatch(/silent|unreachable/)
   })
 
-  it('to a busy terminal, with a wrong password, or in a currency that it does not take', async () => {
+  it('to a busy terminal, with a wrong password, or in an unsupported currency', async () => {
     expect(await problemOf(start({ password: '000000' }))).toBe('refused')
     for (const currency of ['CHF', 'JPY']) expect(await problemOf(start(), { currency })).toBe('currency')
     device.behaviour.isBusy = true

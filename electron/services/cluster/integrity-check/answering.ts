@@ -5,9 +5,9 @@ import { type Replica, takenIn, unloadedUntil } from '../../../data/replica'
 import type { Log } from '../../../platform/logging/log'
 
 /**
- * Answers every proof with what this terminal shows at the revision of the question. A late answer fails, because the
- * question's lease has ended.
- * @returns a function that stops answering
+ * Responds to every integrity check with this terminal's view at the revision of the request. A late response fails,
+ * because the request's lease has expired.
+ * @returns a function that stops responding
  */
 export function answerIntegrityChecks(options: {
   connection: Pick<Connection, 'txn'>

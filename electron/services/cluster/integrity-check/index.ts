@@ -6,17 +6,17 @@ import type { Log } from '../../../platform/logging/log'
 import { type OwnProcess, startProcess } from '../../../platform/processes'
 import type { PersistedValue } from '../../../terminal/kept'
 
-/** Proves on request that nothing in the cluster was sold twice, lost, or miscounted. */
+/** Verifies on request that nothing in the cluster was sold twice, lost, or miscounted. */
 export interface IntegrityCheck extends ObservableState<IntegrityCheckState> {
-  /** Begins a proof, unless one is under way. */
+  /** Starts an integrity check, unless one is already running. */
   begin(): void
-  /** Cancels the running proof. The last result stays. */
+  /** Cancels the running check. The last result is kept. */
   cancel(): Promise<void>
   close(): Promise<void>
 }
 
 export function createIntegrityCheck(options: {
-  /** How the cluster is reached now. */
+  /** The current connection details for the cluster. */
   access(): IntegrityCheckPlan
   /** The last result. */
   kept: PersistedValue<IntegrityCheckResult>
@@ -65,7 +65,7 @@ export function createIntegrityCheck(options: {
         script: 'prover',
         source: join(import.meta.dirname, '../../../checks/audit'),
         log,
-        // Ignore messages from a cancelled prover.
+        // Ignore messages from a cancelled check.
         onMessage: message => void (begun === prover && take(message)),
         onEnd(how) {
           log.warn({ 'event.action': 'proof-ended' }, `The integrity check process ${how}`)

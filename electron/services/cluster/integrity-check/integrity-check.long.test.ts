@@ -47,7 +47,7 @@ async function until(isSo: (state: IntegrityCheckState) => boolean): Promise<Int
   }
 }
 
-it('says of every question how much it looked at, and keeps that while the next proof finds what is wrong', async () => {
+it('reports how much each check covered, and keeps that result while the next run finds errors', async () => {
   const { revision } = await connection.range('', '\0', { limit: 1 })
   integrityCheck.begin()
   const { result: before, failed } = await until(({ running }) => !running)
@@ -77,7 +77,7 @@ it('says of every question how much it looked at, and keeps that while the next 
   })
 })
 
-it('can be given up, which leaves the last result', async () => {
+it('can be cancelled, which keeps the last result', async () => {
   integrityCheck.begin()
   const { result } = await until(({ running }) => !running)
   integrityCheck.begin()
@@ -89,7 +89,7 @@ it('can be given up, which leaves the last result', async () => {
   expect(await until(state => state.result !== undefined)).toEqual({ result })
 })
 
-it('says that the cluster does not answer, and can be begun again', async () => {
+it('reports that the cluster is unreachable, and can be restarted', async () => {
   const lost = start({ endpoints: ['http://127.0.0.1:9'], namespace: 'none/' })
   lost.begin()
   while (lost.state().running) await lost.changed(lost.state(), undefined)
@@ -97,7 +97,7 @@ it('says that the cluster does not answer, and can be begun again', async () => 
   await lost.close()
 })
 
-it('checks the data of a full store, where it cannot ask the tills', async () => {
+it('checks the data of a full store, where it cannot query the tills', async () => {
   await using cluster = await startCluster()
   await fillUp(cluster)
   const full = start(cluster.connection())

@@ -15,7 +15,7 @@ import { missingChecks } from './missing-checks'
 import { shiftChecks } from './shift-checks'
 import { tillChecks } from './till-checks'
 
-/** The services that the checks ask. */
+/** The services that the checks query. */
 export interface ReadinessDependencies {
   drawers: Drawers
   mail: MailService

@@ -14,7 +14,7 @@ const checksOf = (health: Partial<ClusterHealth>, more = {}) =>
     typeof clusterChecks
   >[0])
 
-it('names the nodes whose disk is slow by etcd’s own alerts, for a write or for a batch', () => {
+it('lists the nodes whose disk is slow by etcd’s own alert thresholds, for a write or a batch', () => {
   const nodes = [
     node('a', { fsyncMs: 40, commitMs: 90 }),
     node('b', { fsyncMs: 700, commitMs: 90 }),
@@ -32,12 +32,12 @@ it.each([
   [1e9, 'ready'],
   [3.4e9, 'mind'],
   [3.9e9, 'not-ready'],
-])('says of a file of %s bytes, of 4e9 that it may have: %s', (fileBytes, is) => {
+])('rates a file of %s bytes against a quota of 4e9 as %s', (fileBytes, is) => {
   const space = { usedBytes: 1e8, fileBytes, quotaBytes: 4e9, seenMs: 0 }
   expect(checksOf({ space }).space()).toMatchObject({ is })
 })
 
-it('calls a store full that refuses writes just below its limit', () => {
+it('reports a store as full if it refuses writes just below its limit', () => {
   const space = { usedBytes: 3.99e9, fileBytes: 3.99e9, quotaBytes: 4e9, seenMs: 0 }
   expect(checksOf({ space }, { status: () => ({ phase: 'full' }) }).space()).toEqual({
     is: 'not-ready',
@@ -45,7 +45,7 @@ it('calls a store full that refuses writes just below its limit', () => {
   })
 })
 
-it('warns as Health does when the space ends within half a year', () => {
+it('warns, like the Health page, when space will run out within six months', () => {
   const space = { usedBytes: 1e9, fileBytes: 1e9, quotaBytes: 4e9, seenMs: 5 * 86_400_000 }
   const at = (growthPerDayBytes: number) => checksOf({ space: { ...space, growthPerDayBytes } }).space()
   expect([at(1e8), at(1e6)]).toEqual([
@@ -54,7 +54,7 @@ it('warns as Health does when the space ends within half a year', () => {
   ])
 })
 
-it('counts the nodes of the cluster, not those that this till has an address of', () => {
+it('counts the cluster’s nodes, not just those this till has an address for', () => {
   const [a, b] = [node('a', { endpoint: 'http://a:2379' }), node('b', { endpoint: 'http://b:2379' })]
   expect(checksOf({ nodes: [a, b] }).nodes()).toEqual({ is: 'ready', names: [], figure: 2 })
   expect(checksOf({ nodes: [a, { ...b, answers: false }] }).nodes()).toMatchObject({
@@ -70,7 +70,7 @@ it('counts the nodes of the cluster, not those that this till has an address of'
   })
 })
 
-it('holds nothing against a cluster that does not tell this till’s user how it is', () => {
+it('reports no problem if the cluster hides its status from this till’s user', () => {
   const { disks, space } = checksOf({ nodes: [node('a', {})], space: { seenMs: 0 } })
   expect([disks(), space()]).toEqual([
     { is: 'ready', state: 'unknown' },
@@ -78,7 +78,7 @@ it('holds nothing against a cluster that does not tell this till’s user how it
   ])
 })
 
-it('warns of a copy that is off, and not of a mere till', () => {
+it('warns about a standby that is off, but not about a client-only till', () => {
   const computers = ['copy', 'till'].map(role => ({ name: `a ${role}`, role, isOn: false }))
   expect(checksOf({ nodes: [] }, { computers }).nodes()).toEqual({
     is: 'mind',
@@ -87,7 +87,7 @@ it('warns of a copy that is off, and not of a mere till', () => {
   })
 })
 
-it('warns while a replaced computer’s vote is vacant', () => {
+it('warns while a replaced computer’s voting role is vacant', () => {
   const check = (length: number) =>
     checksOf({ nodes: [] }, { computers: Array(length).fill({ role: 'voter', isOn: true }) }).nodes()
   expect([check(2), check(3)]).toMatchObject([{ is: 'mind', state: 'two' }, { is: 'ready' }])

@@ -9,9 +9,9 @@ import type { Connection } from '../../../cluster/etcd/model'
 import type { Clock } from '../../../platform/clock'
 import type { ReadinessChecks, ReadinessResult } from '.'
 
-/** A cashier does not notice a faster confirmation. */
+/** A cashier does not notice write latency below this. */
 const slowMs = 250
-/** Shares of the cluster's space. Above `much`, somebody should make room. Above `most`, it may run out tonight. */
+/** Fractions of the cluster's space. Above `much`, space should be reclaimed. Above `most`, it may run out tonight. */
 const usedShare = { much: 0.8, most: troubleAt.quotaShare }
 
 /** Checks the cluster's health and this terminal's view of it. */
@@ -19,15 +19,15 @@ export function clusterChecks(options: {
   connection: Pick<Connection, 'range'>
   status(): TerminalStatus
   health(): ClusterHealth
-  /** Only where the venue's computers are the cluster. */
+  /** Set only if the cluster runs on the venue's own computers. */
   computers?: readonly Pick<VenueComputer, 'name' | 'role' | 'isOn'>[] | undefined
-  /** Brings the status up to date with this till's own disk. */
+  /** Refreshes the status of this till's own disk. */
   lookAtDisk?(): Promise<void>
   clock: Clock
 }): Pick<ReadinessChecks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
   const { connection, status, health, clock } = options
   const isStopped = () => stoppedPhases.includes(status().phase)
-  /** A manager knows her computers by name, but no nodes: those are only counted. */
+  /** Managers know their computers by name but not the nodes, so nodes are only counted. */
   const aboutNodes = (wrong: readonly { name: string }[]): ReadinessResult => ({
     ...about(wrong),
     ...(wrong.some(({ name }) => !options.computers?.some(one => one.name === name)) && { isNameless: true }),
@@ -35,7 +35,7 @@ export function clusterChecks(options: {
   return {
     async selling() {
       await options.lookAtDisk?.()
-      // The last heartbeat may be seconds old, so make a read that needs a majority.
+      // The last heartbeat may be seconds old, so perform a read that requires a quorum.
       if (!isStopped()) await connection.range('', '\0', { limit: 1 })
       const { phase, confirmMs: figure = 0 } = status()
       if (isStopped()) return { is: 'not-ready', state: phase }

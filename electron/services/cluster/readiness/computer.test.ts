@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { lookAtComputer } from './computer'
 
 it.skipIf(process.platform !== 'linux')(
-  'asks Linux’s own tools about clock and firewall, and does without them (only Linux has them)',
+  'queries Linux’s clock and firewall tools, and copes without them (Linux only)',
   async () => {
     const folder = await mkdtemp(join(tmpdir(), 'ticketcd-computer-'))
     vi.stubEnv('PATH', folder)

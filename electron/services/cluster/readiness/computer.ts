@@ -3,7 +3,7 @@ import { freeBytes } from '../../../platform/files/free-bytes'
 import { platform } from '../../../platform/os'
 import { diskWanted } from './till-checks'
 
-/** Reads this computer's settings. It needs no special rights, and sends nothing over the network. */
+/** Reads this computer's settings. Needs no special privileges, and sends nothing over the network. */
 export async function lookAtComputer(dataDir: string): Promise<ComputerReadiness> {
   const [free, isClockSet, firewall, wakeLock] = await Promise.all([
     freeBytes(dataDir),

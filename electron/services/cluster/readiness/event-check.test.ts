@@ -5,7 +5,7 @@ import { eventsAhead } from './event-check'
 
 const nowMs = Date.parse('2026-11-20T17:00:00Z')
 
-/** Events by name: when they start, and how their sale is. */
+/** Builds a state from events by name, each with its start time and sale status. */
 function stateOf(events: Record<string, { start: string; status?: 'on-sale' | 'closed' | 'cancelled' }>) {
   const state = emptyState()
   for (const [name, { start, status = 'on-sale' }] of Object.entries(events)) {
@@ -39,7 +39,7 @@ function stateOf(events: Record<string, { start: string; status?: 'on-sale' | 'c
   return state
 }
 
-it('names the events of the next day and night that cannot be sold', () => {
+it('lists the events in the next 24 hours that cannot be sold', () => {
   const state = stateOf({
     Recital: { start: '2026-11-20T20:00:00Z' },
     LateShow: { start: '2026-11-21T01:00:00Z', status: 'closed' },
@@ -50,6 +50,6 @@ it('names the events of the next day and night that cannot be sold', () => {
   expect(eventsAhead(state, nowMs)).toEqual({ is: 'not-ready', figure: 2, names: ['LateShow (01:00)'] })
 })
 
-it('has nothing against a day without events', () => {
+it('reports no problem on a day without events', () => {
   expect(eventsAhead(emptyState(), nowMs)).toEqual({ is: 'ready', figure: 0, names: [] })
 })

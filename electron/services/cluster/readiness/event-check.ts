@@ -5,7 +5,7 @@ import type { ReadinessResult } from '.'
 
 const dayMs = 24 * 3_600_000
 
-/** Whether every event that begins within a day can be sold; `names` are those that cannot, with their times. */
+/** Checks that every event starting within a day can be sold. `names` lists those that cannot, with their times. */
 export function eventsAhead(state: ReplicaState, nowMs: number): ReadinessResult {
   const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   let figure = 0

@@ -6,7 +6,7 @@ import {
 import { type Clock, instantOf } from '../../../platform/clock'
 import type { Log } from '../../../platform/logging/log'
 
-/** What one check found out. */
+/** The result of one check. */
 export type ReadinessResult = Pick<ReadinessFinding, 'is' | 'figure' | 'names' | 'state'>
 
 /** All checks. Each domain supplies its own. */

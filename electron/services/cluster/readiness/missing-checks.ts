@@ -2,7 +2,7 @@ import { tillName } from '#shared/backups/awaited'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import type { ReadinessChecks } from '.'
 
-/** Whether the cluster has everything that was sold, as far as the terminals can say. */
+/** Checks that the cluster has every sale, as far as the terminals can tell. */
 export function missingChecks(missing: () => MissingSales): Pick<ReadinessChecks, 'missing' | 'tills'> {
   return {
     missing() {

@@ -21,12 +21,12 @@ const look = async ({ page }: Pick<PrintingTill, 'page'>) => {
     ReadinessFinding
   >
 }
-/** Settles when a heartbeat has come back. */
+/** Resolves once a heartbeat has completed. */
 async function beaten({ page }: Pick<PrintingTill, 'page'>) {
   for await (const { value } of await page.system.status({})) if (value.confirmMs !== undefined) return
 }
 
-it('says of a till that is well how it is, and asks the printer', async () => {
+it('reports the status of a healthy till, and queries the printer', async () => {
   await beaten(till)
   expect(await look(till)).toMatchObject({
     nodes: { is: 'ready', figure: 1 },
@@ -46,7 +46,7 @@ it('says of a till that is well how it is, and asks the printer', async () => {
   })
 })
 
-it('names what is not well: paper, cards, a broken value', async () => {
+it('lists problems with paper, cards and an unreadable value', async () => {
   const keys = (await workerCluster()).connection(till.namespace)
   await till.page.settings.setCardDevice({ operationId: newId(), kind: 'simulated' })
   await till.printer.become('out-of-paper')
@@ -61,7 +61,7 @@ it('names what is not well: paper, cards, a broken value', async () => {
   expect(await look(till)).toMatchObject({ printer: { is: 'not-ready', state: 'off' } })
 })
 
-it('answers within three seconds that nothing can be sold when the cluster is silent', async () => {
+it('reports within three seconds that nothing can be sold when the cluster is unreachable', async () => {
   const cluster = await workerCluster()
   await using line = await startFaultProxy(cluster.endpoints[0] ?? '')
   await using app = await startApp(cluster, { namespace: till.namespace, endpoints: [line.address] })

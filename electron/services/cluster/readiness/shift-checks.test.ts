@@ -11,17 +11,17 @@ const drawer = (number: number, day: string): Drawer => ({
 const checks = (drawers: Drawer[], here?: number, isRequired = true) =>
   shiftChecks(() => ({ drawers, here, today, rules: { ...usualRules, isRequired } }))
 
-it('is not ready without a shift at this till, unless the venue needs none', () => {
+it('is not ready without a shift at this till, unless the venue does not require shifts', () => {
   expect(checks([drawer(1, today)]).shift()).toEqual({ is: 'not-ready', state: 'none' })
   expect(checks([], undefined, false).shift()).toEqual({ is: 'ready', state: 'none' })
   expect(checks([drawer(1, today)], 1).shift()).toEqual({ is: 'ready', figure: 1 })
 })
 
-it('is not ready with yesterday’s tray in the till, since that takes no cash', () => {
+it('is not ready with yesterday’s tray in the till, since that tray cannot take cash', () => {
   expect(checks([drawer(1, '2026-11-19')], 1, false).shift()).toEqual({ is: 'not-ready', figure: 1 })
 })
 
-it('names the trays of earlier days that nobody closed, but not the safe', () => {
+it('lists unclosed trays from earlier days, but not the safe', () => {
   const drawers = [drawer(0, '2026-01-01'), drawer(1, today), drawer(2, '2026-11-13')]
   expect(checks(drawers).unclosed()).toEqual({ is: 'mind', names: ['2'] })
 })

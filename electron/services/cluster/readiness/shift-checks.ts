@@ -2,7 +2,7 @@ import type { DrawersState } from '#shared/drawers/contract'
 import { isLeftOpen } from '#shared/drawers/shift'
 import type { ReadinessChecks } from '.'
 
-/** Checks that this till can take cash, and that no tray of an earlier day waits to be counted. */
+/** Checks that this till can take cash, and that no tray from an earlier day is waiting to be counted. */
 export const shiftChecks = (
   drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules' | 'asksPaperOf'>,
 ): Pick<ReadinessChecks, 'shift' | 'unclosed'> => ({

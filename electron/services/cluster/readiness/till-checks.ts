@@ -15,7 +15,7 @@ export function tillChecks(till: {
   diskFault: Promise<DiskPhase | undefined>
   printer(): Promise<PrinterView>
   cardDevice(): CardDeviceKind | undefined
-  /** Undefined until somebody asks for a report: opening the reporting copy is too slow for this check. */
+  /** Undefined until a report is requested, because opening the reporting copy is too slow for this check. */
   reports(): WarehouseState | undefined
 }): Pick<ReadinessChecks, 'disk' | 'printer' | 'cards' | 'reports'> {
   return {

@@ -14,14 +14,14 @@ const venue = new Map<string, TicketKey[]>([
 const keysOf = (terminalId: string) => venue.get(terminalId) ?? []
 
 describe('a signed ticket', () => {
-  it('is genuine by nothing but the public key of its terminal', () => {
+  it('is verified using only its terminal’s public key', () => {
     expect(verifyTicket(north.sign(ticket), keysOf)).toEqual({
       outcome: 'genuine',
       ticket: { ...ticket, issuedAt: '2026-11-21T18:59:00.000Z', terminalId: 'T01' },
     })
   })
 
-  it('is refused with any one letter changed', () => {
+  it('is refused if any single character is changed', () => {
     const text = north.sign(ticket)
     for (let n = 0; n < text.length; n++) {
       const other = text[n] === 'A' ? 'B' : 'A'
@@ -30,12 +30,12 @@ describe('a signed ticket', () => {
     }
   })
 
-  it('is refused as changed when another terminal signed in its name', () => {
+  it('is refused as altered if it was signed by a terminal other than the one it names', () => {
     const impostor = createSigner('T01', newPrivateKey())
     expect(verifyTicket(impostor.sign(ticket), keysOf)).toEqual({ outcome: 'changed', terminalId: 'T01' })
   })
 
-  it('is refused when its terminal is none of the venue', () => {
+  it('is refused if its terminal does not belong to the venue', () => {
     const stranger = createSigner('T09', newPrivateKey())
     expect(verifyTicket(stranger.sign(ticket), keysOf)).toEqual({
       outcome: 'unknown-terminal',
@@ -43,7 +43,7 @@ describe('a signed ticket', () => {
     })
   })
 
-  it('signed after its key was revoked lets nobody in; what says that it was signed before is asked about', () => {
+  it('is refused if signed after its key was revoked, and needs checking if dated earlier', () => {
     const revokedAt = '2026-11-21T19:00:00.000Z'
     const after = createSigner('T01', newPrivateKey())
     const keys = [{ publicKey: north.publicKey, revokedAt }, { publicKey: after.publicKey }]
@@ -56,7 +56,7 @@ describe('a signed ticket', () => {
     expect(verifyTicket(after.sign(ticket), () => keys).outcome).toBe('genuine')
   })
 
-  it.each(['', 'T03-000123', 'https://example.org/'])('is not what %j is', text => {
+  it.each(['', 'T03-000123', 'https://example.org/'])('is distinguished from the non-ticket text %j', text => {
     expect(verifyTicket(text, keysOf).outcome).toBe('not-a-ticket')
   })
 })

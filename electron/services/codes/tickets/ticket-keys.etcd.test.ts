@@ -17,7 +17,7 @@ import { workerCluster } from '../../../tools/testing/worker-cluster'
 const signIn = { username: admin.username, password: admin.password }
 const reason = 'Stolen from the foyer'
 
-/** The public key of T01, once this till knows it: it hears of keys by its watch. */
+/** Waits for T01's public key to reach this till through its watch. */
 async function keyOfT01(page: TerminalClient): Promise<string> {
   let publicKey: string | undefined
   await expect
@@ -30,7 +30,7 @@ async function keyOfT01(page: TerminalClient): Promise<string> {
   return publicKey ?? ''
 }
 
-it('of a stolen computer is revoked from another till, and lets nobody in that it signs for from then on', async () => {
+it('of a stolen computer can be revoked from another till, which invalidates the tickets it signs afterwards', async () => {
   const cluster = await workerCluster()
   await using stolen = await startPrintingTill()
   const before = await sellSeats(stolen.page, 3)
@@ -56,30 +56,30 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
   const { rows } = await page.keyspace.query({ prefix: 'audit:' })
   expect(JSON.stringify(rows).match(/ticket-key-revoked/g)).toHaveLength(1)
   expect(JSON.stringify(rows)).toContain(reason)
-  // Each till hears of it by its own watch.
+  // Each till receives the revocation through its own watch.
   for (const till of [page, stolen.page])
     await expect
       .poll(async () => (await till.paper.ticketKeys({})).terminals[0]?.keys[0])
       .toMatchObject({ publicKey, reason, revokedBy: admin.username })
 
-  // The earlier ticket has a correct signature, but only its order can show that it is a customer's.
+  // The earlier ticket has a valid signature, but only its order can prove that it belongs to a customer.
   const door = await doorOf(stolen.namespace)
   expect(door(stolen.printer.sheets[0]?.code)).toMatchObject({
     outcome: 'ask',
     ticket: { slot: 3, orderId: before.order.orderId },
   })
 
-  // The till goes on selling, but makes no invalid ticket, neither on the printer nor as a PDF.
+  // The till keeps selling, but never produces an invalid ticket, either on the printer or as a PDF.
   const sold = await sellSeats(stolen.page, 5)
   const failed = await until(stolen.page, jobIs('failed'))
   expect(failed.jobs[0]).toMatchObject({ number: sold.order.number, problem: 'key-revoked' })
   expect(stolen.printer.sheets).toHaveLength(1)
   const document = { orderId: sold.order.orderId, what: 'tickets' as const }
   await expect(stolen.page.paper.pdf(document)).rejects.toMatchObject({ code: 'TICKET_KEY_REVOKED' })
-  // Another till can.
+  // Another till can produce the ticket.
   expect((await page.paper.pdf(document)).fileName).toContain(sold.order.number)
 
-  // An admin at that till creates a new key. The waiting ticket is then printed, and is valid.
+  // An admin at that till creates a new key. The pending ticket is then printed, and is valid.
   await stolen.page.paper.renewTicketKey({ operationId: newId() })
   await stolen.page.paper.retry({ jobId: failed.jobs[0]?.jobId ?? '' })
   await stolen.printer.printed(2)
@@ -87,7 +87,7 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
   expect(later(stolen.printer.sheets[1]?.code)).toMatchObject({ outcome: 'genuine', ticket: { slot: 5 } })
 })
 
-it('is not drawn anew by a revoked till that is started again, with its key file or without', async () => {
+it('is not regenerated when a revoked till restarts, with or without its key file', async () => {
   const cluster = await workerCluster()
   await using till = await startPrintingTill()
   const publicKey = await keyOfT01(till.page)

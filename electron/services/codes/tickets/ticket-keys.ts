@@ -6,13 +6,13 @@ import { type EditOptions, found } from '../../../terminal/edit-record'
 import { editTill } from '../../../terminal/till-record'
 import { verifyTicket } from './signature'
 
-/** Whether one of the venue's terminals signed exactly this text, even with a key that was revoked since. */
+/** Whether one of the venue's terminals signed exactly this text, even with a key that has since been revoked. */
 export function isSignedIn({ terminals }: ReplicaState, text: string): boolean {
   const { outcome } = verifyTicket(text, terminalId => terminals.get(terminalId)?.ticketKeys ?? [])
   return outcome === 'genuine' || outcome === 'ask' || outcome === 'revoked'
 }
 
-/** Every terminal's ticket keys, as this terminal knows them; the newest key of each first. */
+/** The ticket keys of every terminal known to this one, newest key first. */
 export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[] {
   return [...state.terminals.values()]
     .map(({ terminalId, name, ticketKeys = [] }) => ({
@@ -25,9 +25,9 @@ export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[]
 }
 
 /**
- * Revokes a key of any terminal and records the reason in the audit trail. Tickets signed with it from now on let
- * nobody in. If it is the terminal's newest key, the terminal stops signing (terminal-key.ts). Revoking a key again
- * changes nothing.
+ * Revokes a key of any terminal and records the reason in the audit trail. Tickets signed with it from now on are
+ * invalid. If it is the terminal's newest key, the terminal stops signing (terminal-key.ts). Revoking a key again has no
+ * effect.
  * @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`
  */
 export async function revokeTicketKey(

@@ -4,7 +4,7 @@ import type { Allot, Allotted } from './allot'
 import type { Random } from './random'
 import type { Show } from './shows'
 
-/** A row while the venue fills up; `seats` are in order, from the left. */
+/** A row of seats being filled; `seats` are ordered from the left. */
 interface FillingRow {
   areaId: string
   areaName: string
@@ -13,17 +13,17 @@ interface FillingRow {
   free: boolean[]
 }
 
-/** People prefer the middle of the venue to the sides and the back. */
+/** People prefer the middle of the auditorium to the sides and the back. */
 const sideways = 0.35
 const backwards = 0.12
-/** The penalty for leaving a single seat free, and how much tastes vary. */
+/** The penalty for leaving a single empty seat, and the amount of random variation in preferences. */
 const lonelySeat = 5
 const taste = 3
 
 /**
- * Gives numbered seats away as a box office would: a party sits together where it can, in the zone it pays for, near
- * the middle, and rarely leaves one seat alone. A carer goes beside a wheelchair place while there is one. When no
- * row has room for all of them the party is split, and the last places of all go to whoever comes.
+ * Allocates numbered seats as a box office would: a party sits together where possible, in the zone it pays for, near the
+ * middle, and rarely leaves a single empty seat. A carer sits beside a wheelchair place if one is available. If no row
+ * has room for the whole party, it is split, and the very last places go to anyone.
  */
 export function allotSeats(show: Show, random: Random): Allot {
   const rows: FillingRow[] = show.sections.flatMap(section =>
@@ -119,7 +119,7 @@ function costOf(row: FillingRow, start: number, size: number): number {
   return distance + (Number(left) + Number(right)) * lonelySeat
 }
 
-/** Every zone once, in random order, weighted towards better zones and those with more free seats. */
+/** Every zone once, in random order, weighted towards better zones and those with more available seats. */
 function zonesByDemand(free: ReadonlyMap<string, number>, random: Random): string[] {
   const best = [...free.keys()].filter(zone => free.get(zone)).sort()
   const left = best.map((zone, rank) => ({ zone, demand: (free.get(zone) ?? 0) * (best.length - rank) }))

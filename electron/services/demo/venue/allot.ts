@@ -15,7 +15,7 @@ export interface Allotted {
 export type Allot = (party: readonly string[], atMs: number) => Allotted[]
 
 /**
- * Allots places in areas without numbered seats: any free slots of an area with room for the whole party, using the
+ * Allots places in areas without numbered seats: any available slots in an area with room for the whole party, using the
  * first ticket type on sale for that area at the time.
  */
 export function allotNumbers(show: Pick<Show, 'event' | 'areas' | 'ticketTypes'>, random: Random): Allot {

@@ -12,7 +12,7 @@ const moments = [
 ]
 
 it.each(moments)(
-  'the audit and the report check find nothing wrong in a demo of %s',
+  'the audit and the report check find no errors in a demo dated %s',
   async (_, now) => {
     const connection = (await workerCluster()).connection()
     await loadDemo({ connection, now: Date.parse(now), seed: 1, log })

@@ -23,9 +23,9 @@ import { lastWeeksTrade } from './week'
 const { venue } = demoVenue
 
 /**
- * The demo venue as keys and values. Those who can sign in are left out: their passwords are hashed where they are
- * stored. The same `seed` (an integer) and `now` (an instant) give the same bytes; `now` decides the dates, `seed` who
- * bought what and when.
+ * The demo venue as keys and values. Users who can sign in are omitted, because their passwords are hashed when they are
+ * stored. The same `seed` (an integer) and `now` (an instant) produce the same bytes: `now` determines the dates, and
+ * `seed` who bought what and when.
  */
 export async function buildDemo({ seed, now }: { seed: number; now: string }): Promise<BulkEntry[]> {
   const nowMs = Date.parse(now)
@@ -85,10 +85,10 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
   ]
 }
 
-/** The tills of the demo were set up before any of its evenings was announced. */
+/** The demo's tills were set up before any of its performances was announced. */
 const enrolledDaysAgo = 372
 
-/** The customers whom the demo names come more often than those who were drawn. */
+/** The hand-written customers visit more often than the generated ones. */
 const regulars = [
   ...demoVenue.users.filter(({ role }) => role === 'customer'),
   ...demoVenue.customers,
@@ -164,7 +164,7 @@ function showEntries({ event, areas, ticketTypes }: Show): BulkEntry[] {
   ]
 }
 
-/** Seats the venue keeps, entered by the manager the moment the show was announced. */
+/** House seats, blocked by the manager as soon as the show was announced. */
 function houseBlocks({ event, performance, sections }: Show): ScheduledDemoAction[] {
   const occasion = occasionAt(managersTill, Date.parse(event.salesFrom ?? event.start))
   return performance.blocks.map(({ section, row, seats, kind, reason }) => ({
@@ -189,7 +189,7 @@ function houseBlocks({ event, performance, sections }: Show): ScheduledDemoActio
   }))
 }
 
-/** What the customers follow: evenings they like, and the one they want to hear about before it is gone. */
+/** The customers' favourite performances, and the one for which they want a low-availability alert. */
 function entries(shows: readonly Show[], at: string): BulkEntry[] {
   return demoVenue.wishes.flatMap(({ username, productions, notifyAt }) =>
     shows

@@ -3,25 +3,25 @@ import type { DemoSchedule } from './content'
 
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const
 
-/** Sales of an event end this long after its start (shared/events/event); later in the evening nothing can be sold. */
+/** An event's sales end this long after its start (see shared/events/event). */
 const stillSoldMinutes = 30
 
-/** Turns the programme's words for time ("the second Thursday, half past seven") into instants. */
+/** Converts the programme's relative times ("the second Thursday, half past seven") into instants. */
 export interface Calendar {
-  /** The day the programme opens, in the venue's zone. */
+  /** The day the programme opens, in the venue's time zone. */
   readonly firstDay: Temporal.PlainDate
   instantOf(when: DemoSchedule): Temporal.Instant
-  /** When the box office opens, `days` after the first day; negative is before it. */
+  /** The box office's opening time `days` after the first day, or before it if negative. */
   boxOfficeOpens(days: number): Temporal.Instant
-  /** When the box office opened so many days before today, in epoch milliseconds. For 0, that may be still to come. */
+  /** The box office's opening time `days` before today, in epoch milliseconds. For 0, this may be in the future. */
   openedDaysAgo(days: number): number
 }
 
 /**
- * The programme opens today, or tomorrow once today's last performance can no longer be sold, so that there is always
- * something to sell. Day 0 and 1 are that day and the next; the weekdays count from day 2, so no two performances of
- * one room meet, whatever weekday it is today. Local times that a change of clocks skips or repeats are resolved as
- * Temporal does by default.
+ * The programme opens today, or tomorrow if today's last performance can no longer be sold, so that there is always
+ * something to sell. Days 0 and 1 are that day and the next. Weekdays are counted from day 2, so performances in one room
+ * never clash, whatever day of the week it is today. Local times that are skipped or repeated when the clocks change use
+ * Temporal's default resolution.
  */
 export function programmeCalendar(options: {
   now: Temporal.Instant
@@ -41,7 +41,7 @@ export function programmeCalendar(options: {
   const firstDay = Temporal.Instant.compare(now, lastSale) < 0 ? today : today.add({ days: 1 })
   const free = firstDay.add({ days: 2 })
 
-  // Every show asks for the same days, and a time zone's rules are slow to apply.
+  // Cached, because every show requests the same days and time zone conversions are slow.
   const openings = new Map<number, Temporal.Instant>()
   const boxOfficeOpens = (days: number) => {
     const opens = openings.get(days) ?? local(firstDay.add({ days }), opensAt)

@@ -19,12 +19,12 @@ const share = z.number().min(0).max(1)
 const count = z.number().int().min(1)
 const daysAgo = z.number().int().min(0).max(365)
 
-/** Written in euros, kept in cents. */
+/** Written in euros, stored in cents. */
 const euros = z.number().transform(major => Math.round(major * 100))
-/** One price a price type, in the venue's order of price types. */
+/** One price per price type, in the venue's order of price types. */
 const prices = z.array(euros.pipe(amountMinor))
 
-/** One row as an architect would count it: seats from the left of the plan, numbered from 1. */
+/** One row as on an architect's drawing, with seats numbered from 1 starting at the left of the plan. */
 const rowPlan = z.strictObject({
   row: z.string(),
   seats: count,
@@ -34,8 +34,8 @@ const rowPlan = z.strictObject({
 })
 
 /**
- * Rows are arcs round one point before the stage. `anchor` is the edge that all rows of the section line up on, and
- * its direction from that point: 0 is straight back, negative is to the left of the plan.
+ * Rows are arcs around a single point in front of the stage. `anchor` is the edge on which all rows of the section are
+ * aligned, and its direction from that point: 0 is straight back, and negative is towards the left of the plan.
  */
 const sectionPlan = z.strictObject({
   sectionId: id,
@@ -56,7 +56,7 @@ const scaleTicket = z.strictObject({
 const openArea = z.strictObject({ areaId: id, name: z.string(), capacity: count })
 
 const party = z.strictObject({ weight: count, of: z.array(id).min(1) })
-/** Who comes to the window together: the price types they pay. */
+/** A group of customers who buy together, listed by price type. */
 export type DemoParty = z.infer<typeof party>
 
 const venue = z.strictObject({
@@ -91,7 +91,7 @@ const venue = z.strictObject({
   articles: z.array(article),
   priceScales: z.record(id, z.array(scaleTicket).min(1)),
   ticketColours: z.array(z.strictObject({ type: id, name: z.string() })),
-  /** `share` says how busy a till is beside the others. */
+  /** `share` is how busy a till is relative to the others. */
   tills: z.array(z.strictObject({ terminalId: id, name: z.string(), seller: nameId, share: count })).min(1),
   users: z.array(
     z.strictObject({
@@ -104,7 +104,7 @@ const venue = z.strictObject({
     }),
   ),
   customers: z.array(z.strictObject({ username: nameId, name: z.string() })),
-  /** Who follows which productions, and wants to be told when at most so many places are left. */
+  /** The productions that each user follows, and the number of remaining places at which they want an alert. */
   wishes: z.array(z.strictObject({ username: nameId, productions: z.array(id), notifyAt: count })),
   parties: z.record(id, z.array(party).min(1)),
 })
@@ -128,7 +128,7 @@ const block = z.strictObject({
   reason: z.string(),
 })
 
-/** How much is sold: as a share of the venue, or by what is left of it. */
+/** How much is sold, either as a share of capacity or as the number of places left. */
 const performance = z.union([
   z.strictObject({ when, sold: share, blocks: z.array(block).default([]) }),
   z.strictObject({ when, left: z.number().int().min(0), blocks: z.array(block).default([]) }),
@@ -144,7 +144,7 @@ const openTicket = z.strictObject({
   endedDaysAgo: daysAgo.optional(),
 })
 
-/** `scale` prices the hall; `tickets` are what a room without numbered seats sells. */
+/** `scale` sets the prices for the hall; `tickets` are for a room without numbered seats. */
 const production = z.strictObject({
   id,
   name: z.string(),
@@ -163,7 +163,7 @@ export type DemoProduction = z.infer<typeof production>
 const programme = z.strictObject({ productions: z.array(production) })
 const words = z.array(z.string()).min(1)
 
-/** `drawn` customers are put together from the lists. Among the `known` ones are a household and some doubles. */
+/** `drawn` customers are generated from the lists. The `known` ones include a household and some duplicates. */
 const customers = z.strictObject({
   drawn: count,
   firstNames: words,
@@ -177,7 +177,7 @@ const customers = z.strictObject({
 
 const atTill = z.strictObject({ daysAgo, till: id, amount: euros })
 
-/** The last `days` before today, on which the venue has kept shifts. */
+/** The last `days` days before today, for which the venue has shift records. */
 const week = z.strictObject({
   days: count,
   float: euros,
@@ -193,7 +193,7 @@ const week = z.strictObject({
   giftCards: z.array(z.strictObject({ code: id, amount: euros })),
 })
 
-/** The demo venue, its programme and its past, as written by hand in `resources/demo`. */
+/** The demo venue, its programme and its history, as hand-written in `resources/demo`. */
 export const demoVenue = venue.parse(venueFile)
 export const demoProductions = programme.parse(programmeFile).productions
 export const lastSeason = programme.parse(lastSeasonFile).productions
@@ -203,7 +203,7 @@ export const demoWeek = week.parse(weekFile)
 export type DemoVenue = typeof demoVenue
 export type DemoTill = DemoVenue['tills'][number]
 
-/** The till at which the manager works, and does the office's work too. */
+/** The manager's till, which is also used for back-office work. */
 export const managersTill = tillOfManager()
 
 export const demoAdmin = userAs('admin')

@@ -6,7 +6,7 @@ import { keyspace } from '../../../data/keyspace'
 import { demoCustomers, demoVenue } from './content'
 import type { Random } from './random'
 
-/** How many of the customers have told the venue each of these. */
+/** The share of customers who have provided each of these details. */
 const shareWith = {
   email: 0.88,
   phone: 0.7,
@@ -16,10 +16,10 @@ const shareWith = {
   answer: 0.55,
   yes: 0.7,
 }
-/** These domains are reserved for examples, so no mail to them reaches anybody. */
+/** These domains are reserved for examples, so email sent to them is never delivered. */
 const domains = ['example.org', 'example.com', 'example.net']
 
-/** The customers of the venue who cannot sign in: those written by hand, and some hundred drawn from lists of names. */
+/** The customers who cannot sign in: the hand-written ones, and a few hundred generated from lists of names. */
 export function drawCustomers(random: Random): Profile[] {
   const { drawn, firstNames, surnames, known } = demoCustomers
   const names = random.shuffled(firstNames.flatMap(first => surnames.map(last => `${first} ${last}`)))
@@ -28,8 +28,8 @@ export function drawCustomers(random: Random): Profile[] {
 }
 
 /**
- * Who buys for a performance, by how long ago it is. Of every five drawn customers, one stopped coming half a year ago, and
- * one came only since. A few devotees take the seats of those who stay away.
+ * The pool of buyers for a performance, depending on how long ago it was. Of every five generated customers, one stopped
+ * coming six months ago, and one has only come since then. A few regulars take the seats of those who are absent.
  */
 export function buyersAt(daysAgo: number, customers: readonly Profile[]): string[] {
   const usernames = customers.map(({ username }) => username)
@@ -50,7 +50,7 @@ function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, ran
     username,
     name,
     ...(has('email') && { email: `${username}@${random.pick(domains)}` }),
-    // Ireland gives no subscriber a number that begins with 020 91.
+    // Irish numbers beginning with 020 91 are never assigned to subscribers.
     ...(has('phone') && { phone: `020 91${1 + random.below(9)} ${1_000 + random.below(9_000)}` }),
     ...(has('address') &&
       storedAddress({
@@ -64,7 +64,7 @@ function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, ran
   }
 }
 
-/** The record of a customer who first came at `since`, and was asked then what the venue may send them. */
+/** The record of a customer who first visited at `since`, and was asked for marketing consent then. */
 export function customerEntry(customer: Profile, since: string, random: Random): BulkEntry {
   const { email, address, phone } = customer
   const reachedBy = { newsletter: email, post: address, telephone: phone, presenters: email }

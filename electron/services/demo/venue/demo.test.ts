@@ -14,7 +14,7 @@ const friday = '2026-11-20T16:45:00.000Z'
 const digestOf = (entries: readonly BulkEntry[]) =>
   createHash('sha256').update(JSON.stringify(entries)).digest('hex')
 
-/** What a demo holds, by kind. */
+/** A demo's contents, by kind. */
 function opened(entries: readonly BulkEntry[]) {
   const values = <T>(prefix: string) =>
     entries.filter(({ key }) => key.startsWith(prefix)).map(({ value }) => JSON.parse(value) as T)
@@ -40,7 +40,7 @@ const demo = await buildDemo({ seed: 7, now: friday })
 const inventory = opened(demo)
 
 describe('the demo', () => {
-  it('is the same for the same seed and moment, and another for another seed', async () => {
+  it('is identical for the same seed and time, and differs for another seed', async () => {
     expect(digestOf(await buildDemo({ seed: 7, now: friday }))).toBe(digestOf(demo))
     const other = opened(await buildDemo({ seed: 8, now: friday }))
     expect(other.events).toEqual(inventory.events)
@@ -55,7 +55,7 @@ describe('the demo', () => {
     expect(demo.filter(({ key, value }) => problemWith(key, value))).toEqual([])
   })
 
-  it('has a hall of exactly 600 seats in four sections, rows without I and O', () => {
+  it('has a hall of exactly 600 seats in four sections, with no rows I or O', () => {
     expect(inventory.sections.map(({ name }) => name)).toEqual([
       'Stalls left',
       'Stalls centre',
@@ -67,7 +67,7 @@ describe('the demo', () => {
     expect(rows.map(({ label }) => label).filter(label => 'IO'.includes(label))).toEqual([])
   })
 
-  it('numbers seats from the left of the plan, none upon another', () => {
+  it('numbers seats from the left of the plan, with no overlaps', () => {
     const seats = inventory.sections.flatMap(section => section.rows.flatMap(row => row.seats))
     for (const { rows } of inventory.sections)
       for (const { seats: inRow } of rows)
@@ -90,7 +90,7 @@ describe('the demo', () => {
     expect(wheelchairs.filter(({ kind }) => kind === 'wheelchair').length).toBe(6)
   })
 
-  it('sells every seat of every venue by exactly one ticket, at a price for every price type', () => {
+  it('covers every seat of every event with exactly one ticket type, priced for every price type', () => {
     for (const type of inventory.ticketTypes) expect(type.prices.length).toBe(8)
     const zones = inventory.sections.flatMap(({ rows }) =>
       rows.flatMap(row => row.seats.map(({ zone }) => zone)),
@@ -107,7 +107,7 @@ describe('the demo', () => {
     }
   })
 
-  it('has an evening that is sold out, one that nearly is, and a standing room for 1,500', () => {
+  it('has one sold-out performance, one nearly sold out, and a standing area for 1,500', () => {
     const left = (eventId: string) => inventory.capacityOf(eventId) - inventory.claimsOf(eventId)
     expect(left('declan-roche')).toBe(0)
     expect(left('saoirse-vale')).toBe(9)
@@ -116,8 +116,8 @@ describe('the demo', () => {
   })
 })
 
-describe('its past', () => {
-  it('has customers with histories, whose email addresses reach nobody', () => {
+describe('its history', () => {
+  it('has customers with purchase histories and undeliverable email addresses', () => {
     const { customers, orders } = inventory
     const buyers = new Set(orders.map(({ buyer }) => buyer))
     expect(customers.filter(({ username }) => buyers.has(username)).length).toBeGreaterThan(250)
@@ -127,7 +127,7 @@ describe('its past', () => {
     expect(addresses.filter(address => !/^[a-z.\d]+@example\.(org|com|net)$/.test(address))).toEqual([])
   })
 
-  it('has guest lists, whose tickets are free', () => {
+  it('has guest lists with free tickets', () => {
     const guests = inventory.orders.filter(({ guestOf }) => guestOf)
     expect(guests.map(({ totalMinor }) => totalMinor)).toEqual(Array(7).fill(0))
   })
@@ -137,7 +137,7 @@ describe('its past', () => {
     ['2026-11-23T04:00:00.000Z', 7],
     ['2027-03-29T09:00:01.000Z', 8],
     ['2026-10-25T23:55:00.000Z', 8],
-  ])('as of %s is over, with %i days of approved shifts and all their money in them', async (now, days) => {
+  ])('as of %s is complete, with %i days of approved shifts that account for all the takings', async (now, days) => {
     const { orders, closings, drawers, records } = opened(await buildDemo({ seed: 1, now }))
     expect(records.filter(({ at }) => at > now)).toEqual([])
     expect(closings.filter(({ approved }) => approved).length).toBe(3 * days)

@@ -7,11 +7,11 @@ import { demoVenue, managersTill } from './content'
 import type { Show } from './shows'
 
 const { entry, doorQuestion } = keyspace
-/** One party in so many stays at home. */
+/** One in this many parties does not turn up. */
 const absentOneIn = 12
 const doorsOpenForMs = 30 * 60_000
 
-/** The door asks students for their card, and has scanned at the latest of the past performances. */
+/** Sets up the door's prompt for student cards, and the scans for the most recent past performance. */
 export function doorEntries(past: readonly Show[], orders: Iterable<Order>): BulkEntry[] {
   const question = {
     key: doorQuestion.key('student'),

@@ -2,7 +2,7 @@ import { setImmediate as immediate } from 'node:timers/promises'
 
 const sliceMs = 50
 
-/** Maps a long list, and pauses often enough that the till keeps its leases and its window answers meanwhile. */
+/** Maps a long list, yielding often enough for the till to keep its leases alive and its window responsive. */
 export async function mapInSlices<T, Result>(
   items: Iterable<T>,
   map: (item: T) => Result,

@@ -26,7 +26,7 @@ const hashed = ['config:demo', ...demoVenue.users.map(({ username }) => keyspace
 const withoutPeople = (kvs: readonly KeyValue[]) => sorted(kvs.filter(({ key }) => !hashed.includes(key)))
 
 describe('loading the demo', () => {
-  it('fills an empty cluster with values that can be read, and people who can sign in, once', async () => {
+  it('fills an empty cluster once, with readable values and users who can sign in', async () => {
     const connection = (await workerCluster()).connection()
     const sentences: string[] = []
     const options = {
@@ -67,7 +67,7 @@ describe('loading the demo', () => {
     expect(await everything(connection)).toMatchObject([{ key, value: '{"v":1}', version: 1 }])
   })
 
-  it('completes a load that was cut short, as of the moment it began, and lets nobody in before', async () => {
+  it('completes an interrupted load using its original start time, and allows no sign-in until then', async () => {
     const cluster = await workerCluster()
     const first = cluster.connection()
     let sentences = 0
@@ -96,7 +96,7 @@ describe('loading the demo', () => {
     expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
   })
 
-  it('gives one demo to two that load it at once', async () => {
+  it('creates a single demo when two terminals load it concurrently', async () => {
     const cluster = await workerCluster()
     const one = cluster.connection()
     const other = cluster.connection(one.namespace)

@@ -11,7 +11,7 @@ import { demoVenue } from './content'
 
 export type DemoOutcome =
   | { outcome: 'loaded'; users: number; keys: number }
-  /** The demo is there, complete. */
+  /** The demo is already fully loaded. */
   | { outcome: 'already-loaded' }
   /** The cluster has users, events or orders of its own; nothing was changed. */
   | { outcome: 'not-empty' }
@@ -31,11 +31,11 @@ const noneUnder = (prefix: string): Compare => ({
 })
 
 /**
- * Fills an empty cluster with the demo venue, made from `seed` (an integer) and `now` (epoch milliseconds). Nobody can
- * sign in before everything is there: the users are written last. A load that was cut short is completed by the next
- * call, with the seed and the moment it began with.
- * @param onProgress called with a sentence about the progress.
- * @throws ClusterFailure when the cluster refuses or stays away for about a minute.
+ * Fills an empty cluster with the demo venue, generated from `seed` (an integer) and `now` (epoch milliseconds). Users
+ * are written last, so no one can sign in until everything is loaded. The next call completes an interrupted load, using
+ * its original seed and time.
+ * @param onProgress called with a progress message.
+ * @throws ClusterFailure if the cluster refuses a request or is unreachable for about a minute.
  */
 export async function loadDemo(options: {
   connection: Connection
@@ -81,7 +81,7 @@ export async function loadDemo(options: {
     ],
   })
   const { succeeded } = await sendUntilAnswered(connection, last)
-  // If the write failed, a copy of it was faster, or another terminal finished the load or set the cluster up.
+  // The write fails if a duplicate of it committed first, or if another terminal finished the load or set up the cluster.
   if (!succeeded && !(await isComplete(connection))) return { outcome: 'not-empty' }
   log.info({ 'event.action': 'demo-loaded', 'demo.keys': entries.length }, 'Loaded the demo')
   return { outcome: 'loaded', users: shown.length, keys: built.length + values.length + 1 }
@@ -94,7 +94,7 @@ async function begin(
   connection: Connection,
   note: DemoNote,
 ): Promise<(Pick<DemoNote, 'seed' | 'asOf'> & { modRevision: number }) | DemoOutcome> {
-  // Read first: a full cluster refuses even a write whose condition fails, and the till must still start on it.
+  // Read first: a full cluster refuses even a write whose condition fails, and the till must still be able to start.
   if (await isComplete(connection)) return { outcome: 'already-loaded' }
   const { succeeded, revision, results } = await sendUntilAnswered(connection, {
     compare: worked.map(noneUnder),
@@ -115,7 +115,7 @@ async function isComplete(connection: Connection): Promise<boolean> {
 
 const percent = (part: number, whole: number) => `${Math.floor((100 * part) / whole)} %`
 
-/** Those who can sign in. */
+/** The users who can sign in. */
 const demoUsers = (): Promise<User[]> =>
   Promise.all(
     demoVenue.users.map(async ({ password, pin, ...user }) => ({

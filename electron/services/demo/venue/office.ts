@@ -33,13 +33,13 @@ export const occasionAt = ({ terminalId, seller }: DemoTill, atMs: number): Demo
   by: seller,
 })
 
-/** Something that was done in the venue's past. */
+/** An action in the venue's history. */
 export interface ScheduledDemoAction {
   at: string
   happen(office: Office): void
 }
 
-/** The box office on paper. Its past happens to it in the order of time, and `entries` is what that has left. */
+/** A simulated box office. Its history is applied in chronological order, and `entries` is the resulting data. */
 export class Office {
   readonly orders = new Map<string, Order>()
   readonly posted: OrderPosting[] = []
@@ -56,7 +56,7 @@ export class Office {
     return found
   }
 
-  /** Adds keys that nothing changes later. */
+  /** Adds keys that are never changed later. */
   write(...entries: BulkEntry[]): void {
     this.#written.push(...entries)
   }
@@ -88,7 +88,7 @@ export class Office {
     this.posted.push({ posting, terminalId, actor, orderId, orderNumber, hash: sequences.auditHash })
   }
 
-  /** Carries out a step on the drawers, with the cash book that the tills use. */
+  /** Runs a drawer step, using the same cash book as the tills. */
   withCash(occasion: DemoStepContext, step: (cash: CashBook) => { drawer: number } & AuditAction): void {
     const allSequences = new Map([...this.#books].map(([terminalId, { state }]) => [terminalId, state]))
     const now = { ...occasion, today: dayOf(occasion.at), currency, version: undefined }

@@ -5,7 +5,7 @@ import { demoVenue } from './content'
 
 const eventIds = ['kestrel-singers', 'salt-road-1', 'ferry', 'darragh-quintet', 'harbour-sinfonia']
 
-/** What an adult pays for all five in each zone, in euros. Everybody else pays a fifth less. */
+/** The adult price for all five performances in each zone, in euros. Everyone else pays a fifth less. */
 const zones = { 'Zone A': 170, 'Zone B': 140, 'Zone C': 110, 'Zone D': 75 }
 
 const pricesAt = (share: number): Package['prices'] =>

@@ -8,24 +8,24 @@ import type { Random } from './random'
 import type { Show } from './shows'
 import type { DemoVisit } from './trade'
 
-/** Who has bought for a show. */
+/** The customers who have bought tickets for a show. */
 export interface DemoAudience {
   show: Show
   visits: DemoVisit[]
-  /** A further visit of a party, which gets places that nobody else has. It is not among `visits`. */
+  /** An extra visit by a party, which gets unallocated places. It is not included in `visits`. */
   oneMore(party: readonly string[], atMs: number): DemoVisit
 }
 
 const dayMs = 86_400_000
-/** The counter is busiest on the first two days of a sale and in the week before the evening. */
+/** The counter is busiest on the first two days of sale and in the week before the performance. */
 const rush = { firstDay: 8, secondDay: 4, lastWeek: 3, otherwise: 1 }
-/** Shares of the sales: paid in cash, and bought by somebody whose name is known. */
+/** The shares of sales that are paid in cash, and that are made to a known customer. */
 const cashShare = 0.3
 const knownBuyerShare = 0.3
 
 /**
- * The sales a show has made until `nowMs`, in the order of time, as many as its programme entry says.
- * @param buyers usernames; one that stands there twice comes twice as often
+ * A show's sales up to `nowMs`, in chronological order, as many as its programme entry specifies.
+ * @param buyers usernames; a name listed twice buys twice as often
  */
 export function audienceOf(
   show: Show,
@@ -61,7 +61,7 @@ export function audienceOf(
   return { show, visits: parties.map((party, index) => oneMore(party, times[index] as number)), oneMore }
 }
 
-/** Parties that together take as many places as are to be sold. */
+/** Generates parties whose sizes add up to the number of places to be sold. */
 function drawParties({ production, performance, areas }: Show, random: Random): string[][] {
   const kinds: readonly DemoParty[] = demoVenue.parties[production.parties] ?? []
   const capacity = areas.reduce((sum, area) => sum + area.capacity, 0)
@@ -77,7 +77,7 @@ function drawParties({ production, performance, areas }: Show, random: Random): 
   return parties
 }
 
-/** Draws moments (epoch milliseconds) at which the box office was open and the show on sale, rushes included. */
+/** Picks random times (epoch milliseconds) when the box office was open and the show was on sale, weighted for busy periods. */
 function saleTimes(show: Show, calendar: Calendar, nowMs: number, random: Random): () => number {
   const { announcedDaysAgo } = show.production
   const startMs = Date.parse(show.event.start)

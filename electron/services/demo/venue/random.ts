@@ -7,7 +7,10 @@ export interface Random {
   /** An integer in [0, limit). */
   below(limit: number): number
   pick<T>(list: readonly T[]): T
-  /** One of `list`, as often as its weight says. Weights are not negative, and one is positive. */
+  /**
+   * Picks an item of `list` with probability proportional to its weight. Weights must be non-negative, and at least one
+   * must be positive.
+   */
   weighted<T>(list: readonly T[], weightOf: (item: T) => number): T
   /** A new array in random order. */
   shuffled<T>(list: Iterable<T>): T[]
@@ -15,8 +18,8 @@ export interface Random {
 }
 
 /**
- * The generator is sfc32 (Chris Doty-Humphrey, PractRand), started from the SHA-256 of the seed, so that seeds that
- * look alike give streams that do not.
+ * The generator is sfc32 (Chris Doty-Humphrey, PractRand), initialised from the SHA-256 of the seed so that similar seeds
+ * give unrelated streams.
  */
 export function seededRandom(...seed: readonly (string | number)[]): Random {
   const start = Buffer.from(hash('sha256', JSON.stringify(seed), 'base64'), 'base64')

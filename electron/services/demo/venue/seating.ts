@@ -2,8 +2,8 @@ import type { Seat, SeatKind, Section } from '#shared/halls/venue'
 import type { DemoVenue, SectionPlan } from './content'
 
 /**
- * The sections of the venue's hall: every seat with its place on the plan, computed from the row plans. Slots count
- * through a section row by row; coordinates are in seat widths, rounded to a hundredth.
+ * The sections of the venue's hall, with each seat's position computed from the row plans. Slots are numbered row by row
+ * within a section; coordinates are in seat widths, rounded to a hundredth.
  */
 export function hallSections(venue: Pick<DemoVenue, 'venue' | 'hall'>): Section[] {
   return venue.hall.sections.map(plan => {

@@ -14,8 +14,8 @@ const minuteMs = 60_000
 const openMs = boxOfficeOpenHours * 60 * minuteMs
 
 /**
- * A shift at every till on each of the last days, with its movements, its count and its approved Z report. Today's
- * shifts end at `nowMs` at the latest, so that every tray is free and no day is left unfinished.
+ * A shift at every till on each recent day, with its movements, count and approved Z report. Today's shifts end by
+ * `nowMs`, so that every tray is available and no day is left unfinished.
  */
 export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: number): ScheduledDemoAction[] {
   const happenings: ScheduledDemoAction[] = []
@@ -84,7 +84,7 @@ function move(
   })
 }
 
-/** Everything above the safe's stock goes to the bank, in notes of fifty. */
+/** Everything above the safe's reserve is banked, in fifty-euro notes. */
 function bankTakings(office: Office, occasion: DemoStepContext): void {
   const ofSafe = office.movements[0]?.to?.number ?? 0
   const heldMinor = office.movements.reduce((sum, movement) => sum + movedInto(ofSafe, movement), 0)

@@ -14,7 +14,7 @@ describe('the programme', () => {
   const clockChanges = ['2026-10-24T12:00:00Z', '2027-03-27T12:00:00Z']
 
   it.each([...anyWeekday, ...anyHour, ...clockChanges])(
-    'as of %s never has two evenings in one room',
+    'as of %s never has two performances in one room at the same time',
     now => {
       const { shows } = at(now)
       expect(shows.length).toBe(24)
@@ -26,7 +26,7 @@ describe('the programme', () => {
   )
 
   it.each([...anyWeekday, ...anyHour, ...clockChanges])(
-    'as of %s has tickets on sale for an evening soon',
+    'as of %s has tickets on sale for an upcoming performance',
     now => {
       const nowMs = Date.parse(now)
       const { shows } = at(now)
@@ -45,7 +45,7 @@ describe('the programme', () => {
     expect(first?.performance).toMatchObject({ blocks: [{ kind: 'press' }] })
   })
 
-  it('starts at the hour that was written, also after the clocks changed', () => {
+  it('starts at the specified local time, even after the clocks change', () => {
     const { shows } = at('2026-10-23T12:00:00Z')
     const startOf = (eventId: string) => shows.find(({ event }) => event.eventId === eventId)?.event.start
     expect(startOf('schubert-after-dark')).toBe('2026-10-23T18:30:00.000Z')

@@ -13,18 +13,18 @@ import {
 import { planOfRoom } from './halls'
 import { hallSections } from './seating'
 
-/** One evening of the programme, with everything that is sold for it. */
+/** One performance in the programme, with everything that is sold for it. */
 export interface Show {
   production: DemoProduction
   performance: DemoPerformance
   event: Event
   areas: Area[]
   ticketTypes: TicketType[]
-  /** The hall's sections, or none where seats have no numbers. */
+  /** The hall's sections; empty if the seats are unnumbered. */
   sections: readonly Section[]
 }
 
-/** The programme of the weeks that begin at `now`, the shows before it, and the hall it plays in. */
+/** The programme for the weeks starting at `now`, along with the earlier shows and the hall. */
 export function programmeAt(now: Temporal.Instant): {
   calendar: Calendar
   sections: Section[]
@@ -39,7 +39,7 @@ export function programmeAt(now: Temporal.Instant): {
   return { calendar, sections, shows: showsOf(demoProductions), pastShows: showsOf(lastSeason) }
 }
 
-/** Productions as events. A production that is shown once has its own id as the event's. */
+/** Converts productions to events. A production with a single performance uses its own id as the event id. */
 function programmeShows(
   productions: readonly DemoProduction[],
   calendar: Calendar,
@@ -80,7 +80,7 @@ function programmeShows(
   })
 }
 
-/** When each performance is: which weekday comes first depends on today, but the first night is always the first. */
+/** The time of each performance. The order of the weekdays depends on today's date, but the opening night always comes first. */
 function runOf({ performances }: DemoProduction, calendar: Calendar) {
   const starts = performances
     .map(({ when }) => calendar.instantOf(when))
@@ -91,7 +91,7 @@ function runOf({ performances }: DemoProduction, calendar: Calendar) {
   })
 }
 
-/** An instant as the keyspace writes it: whole milliseconds, always with three digits. */
+/** An instant in the keyspace's format: whole milliseconds, always with three digits. */
 export function instantText(instant: Temporal.Instant): string {
   return new Date(instant.epochMilliseconds).toISOString()
 }

@@ -12,7 +12,7 @@ import type { Random } from './random'
 
 const { currency } = demoVenue.venue
 
-/** Somebody at a window of the box office, and what they take away. */
+/** A customer's visit to the box office, and what they buy. */
 export interface DemoVisit {
   orderId: string
   till: DemoTill
@@ -21,17 +21,17 @@ export interface DemoVisit {
   buyer: string | undefined
   lines: TicketLine[]
   discounts: Order['discounts']
-  /** `notes` is which of the likely sums they hand over, from 0 to below 1. */
+  /** `notes`, in [0, 1), selects which of the likely amounts the customer hands over. */
   pays: { method: 'cash'; notes: number } | { method: 'card'; cardLastFour: string }
-  /** They have paid by telephone, and will collect their tickets. */
+  /** The customer has paid by phone and will collect the tickets. */
   collects?: boolean
-  /** They are on a guest list. */
+  /** The customer is on a guest list. */
   guest?: { customerName: string; guestOf: string; isForCollection: true }
-  /** They pay nothing yet. */
+  /** The customer reserves without paying. */
   reserves?: { until: string; customerName: string; customerPhone: string }
 }
 
-/** The visit as an order, made and numbered as a till makes it. */
+/** Turns the visit into an order, built and numbered as a till would do it. */
 export function sale(visit: DemoVisit): ScheduledDemoAction {
   const { orderId, till, startedMs, atMs, buyer, lines, discounts, reserves } = visit
   const occasion = occasionAt(till, atMs)
@@ -58,7 +58,7 @@ export function sale(visit: DemoVisit): ScheduledDemoAction {
   }
 }
 
-/** A till records that tickets are given away before it sells them. */
+/** A till records comps before it completes the sale. */
 function recordComps(office: Office, occasion: DemoStepContext, { orderId, lines }: DemoVisit): void {
   const given = lines.flatMap(({ repriced }) => repriced ?? [])
   if (!given[0]) return
@@ -88,7 +88,7 @@ function tenderOf({ pays, lines, discounts }: DemoVisit): CollectionTender {
   return { method: 'cash', amountMinor, tenderedMinor }
 }
 
-/** A later step on an order: where and when it is made. */
+/** A later step on an order, with where and when it happens. */
 interface DemoOrderStep {
   orderId: string
   till: DemoTill
@@ -96,7 +96,7 @@ interface DemoOrderStep {
   random: Random
 }
 
-/** All tickets of an order come back, and the money goes the way it came. */
+/** Returns all of an order's tickets and refunds the original payment method. */
 export const refund = (step: DemoOrderStep, reason: string): ScheduledDemoAction =>
   stepOn(step, (order, { operationId, at, by, terminalId }, office) => {
     const { totalMinor: amountMinor, lines, payments } = order
@@ -110,7 +110,7 @@ export const refund = (step: DemoOrderStep, reason: string): ScheduledDemoAction
     }
   })
 
-/** All tickets of an order are exchanged for others that cost the same. */
+/** Exchanges all of an order's tickets for others at the same price. */
 export const exchange = (step: DemoOrderStep, instead: TicketLine[]): ScheduledDemoAction =>
   stepOn(step, (order, { operationId, at, by }) => {
     const { number, lines: from } = order

@@ -2,7 +2,7 @@ import type { Profile } from '#shared/customers/profile'
 import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 
-/** The evening that is sold out. */
+/** The sold-out performance. */
 const eventId = 'declan-roche'
 const parties = [2, 4, 1]
 

@@ -9,7 +9,7 @@ import type { Random } from './random'
 import { exchange, refund, type DemoVisit } from './trade'
 
 const hourMs = 3_600_000
-/** Of the last week's sales, one in so many uses the voucher. */
+/** One in this many of last week's sales uses the voucher. */
 const oneInWithVoucher = 23
 
 interface Week {
@@ -20,9 +20,9 @@ interface Week {
 }
 
 /**
- * What the last week had beside plain sales: reservations, guest lists, a refund, an exchange, a voucher and gift cards.
- * It changes the audiences' visits. In the end the same places are taken as without it. Nobody buys goods: they would
- * raise the venue's level, and older tills could no longer join.
+ * Last week's activity apart from plain sales: reservations, guest lists, a refund, an exchange, a voucher and gift
+ * cards. Modifies the audiences' visits, but the same places end up taken. No goods are sold, because that would raise
+ * the venue's format version and stop older tills from joining.
  */
 export function lastWeeksTrade(week: Week): ScheduledDemoAction[] {
   const fromMs = week.calendar.openedDaysAgo(demoWeek.days)
@@ -43,7 +43,7 @@ function audienceOf({ audiences }: Week, eventId: string): DemoAudience {
   return found
 }
 
-/** The latest sale for each of these performances is a reservation instead, unless its time would be over. */
+/** Turns the latest sale for each of these performances into a reservation, unless it would already have expired. */
 function reserve(week: Week): void {
   for (const { eventId, name: customerName, phone: customerPhone } of demoWeek.reservations) {
     const { show, visits } = audienceOf(week, eventId)
@@ -53,14 +53,14 @@ function reserve(week: Week): void {
   }
 }
 
-/** Of each performance, the last few customers who paid by card did so by telephone. */
+/** For each performance, turns the last few card sales into phone bookings. */
 function leaveForCollection({ audiences }: Week): void {
   for (const { visits } of audiences.values())
     for (const visit of visits.filter(({ buyer, pays }) => buyer && pays.method === 'card').slice(-6))
       visit.collects = true
 }
 
-/** The last nameless parties who would have paid by card are the manager's guests instead. */
+/** Turns the last anonymous card-paying parties into the manager's guests. */
 function invite(week: Week): void {
   const given = { reason: 'Guest list', approvedBy: managersTill.seller }
   for (const { eventId, host: guestOf, names } of demoWeek.guestLists)
@@ -94,7 +94,7 @@ function refunded(week: Week): ScheduledDemoAction {
   return refund({ orderId: visit.orderId, till: managersTill, atMs, random }, reason)
 }
 
-/** A party of one night had first bought places for another night of the same production. */
+/** Simulates a party that exchanged tickets from another night of the same production. */
 function exchanged(week: Week): ScheduledDemoAction {
   const { calendar, random } = week
   const { from, to, buyer, daysAgo } = demoWeek.exchange

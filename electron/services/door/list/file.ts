@@ -10,7 +10,7 @@ interface DoorListLine {
   entries?: [string, ListedEntry][]
 }
 
-/** Sales and scans get their turn between two lines. */
+/** Items per line of the file. Sales and scans can run between lines. */
 const inLine = 200
 
 export async function readList(path: string, list: DoorList, log: Log): Promise<void> {

@@ -13,25 +13,25 @@ export interface ListedEntry {
   revision: number
 }
 
-/** No result depends on a clock that is off by less. */
+/** A clock error smaller than this never affects a result. */
 export const clockSlackMs = 2 * 3_600_000
 
 const isOn = ({ start, end = start }: DoorPerformance, nowMs: number) =>
   Date.parse(start) - 2 * clockSlackMs <= nowMs && nowMs <= Date.parse(end) + clockSlackMs
 
-/** All that a door decides by: the tickets of today and tomorrow, and who is in. */
+/** All the data that a door needs: today's and tomorrow's tickets, and who has been admitted. */
 export class DoorList {
   house = noVenue
   orders = new Map<string, ListedOrder>()
   /** By key. */
   entries = new Map<string, ListedEntry>()
-  /** The performances whose orders it has all of, and when that was last known to be so. */
+  /** The performances whose orders are fully loaded, and when that was last confirmed. */
   whole: { eventIds: string[]; atMs: number } | undefined
   /** How far the venue's clock was ahead of this computer's. */
   aheadMs = 0
-  /** The disk has an older one. */
+  /** Whether the list has changed since it was saved to disk. */
   isChanged = false
-  /** For a list of orders: each blank by the order that has taken over from it. */
+  /** Cached per set of orders: each manual ticket, keyed by the order that replaced it. */
   private takenOver = new WeakMap<object, Map<string | undefined, ListedOrder['blank']>>()
   private momentOf = businessDays(noVenue.timeZone)
 
@@ -50,7 +50,10 @@ export class DoorList {
     this.isChanged = true
   }
 
-  /** For an order that the cluster lacks. Only an import is ever taken back; any other was lost in a restore, and stays. */
+  /**
+   * Handles an order that is missing from the cluster. Only imported orders are ever removed; any other was lost in a
+   * restore and stays on the list.
+   */
   dropImported(orderId: string): void {
     if (this.orders.get(orderId)?.oldPapers) this.isChanged = this.orders.delete(orderId)
   }
@@ -76,7 +79,7 @@ export class DoorList {
     till: this.till(terminalId)?.name ?? terminalId,
   })
 
-  /** The performances that a door can be opened for. One that was postponed today may still have guests to let out. */
+  /** The performances that a door can be opened for. One that was postponed today may still have customers to let out. */
   near(): DoorPerformance[] {
     const [today, now] = [this.today(), this.now()]
     return this.house.performances.filter(
@@ -85,7 +88,7 @@ export class DoorList {
     )
   }
 
-  /** Those that should have been today. Their guests may still come to the door. */
+  /** The cancelled or postponed performances that were due today. Their customers may still come to the door. */
   calledOff(): DoorPerformance[] {
     const [today, ofToday] = [this.today(), this.admitting(undefined)]
     return this.house.performances.filter(performance =>
@@ -95,7 +98,7 @@ export class DoorList {
     )
   }
 
-  /** The chosen performance, or else all of today. */
+  /** The chosen performance, or all of today's if none is chosen. */
   admitting(eventId: string | undefined): DoorPerformance[] {
     const [today, now] = [this.today(), this.now()]
     return this.house.performances.filter(performance =>
@@ -105,24 +108,30 @@ export class DoorList {
     )
   }
 
-  /** Those whose guests may be in the house: the ones that a door admits to, and those that were called off today. */
+  /**
+   * The performances whose customers may be inside: those that a door is admitting to, and those cancelled or postponed
+   * today.
+   */
   hosting(eventId: string | undefined): DoorPerformance[] {
     const calledOff = this.calledOff().filter(cancellation => !eventId || cancellation.eventId === eventId)
     return [...new Set([...this.admitting(eventId), ...calledOff])]
   }
 
-  /** Whether it should have been today, and has gone to a later day. */
+  /** Whether the performance was due today and has moved to a later day. */
   private hasLeftToday = (performance: DoorPerformance): boolean =>
     performance.oldDay === this.today() && this.today() < performance.firstDay && !isOn(performance, this.now())
 
-  /** Whether its guests are being sent home. */
+  /** Whether the performance's customers are being sent home. */
   isOff = (performance: DoorPerformance): boolean => performance.isCancelled || this.hasLeftToday(performance)
 
-  /** The day on which those came in who are in the venue now. */
+  /** The day on which the people now in the venue were admitted. */
   nightOf = (performance: DoorPerformance, ticketType?: string): string =>
     this.hasLeftToday(performance) ? dayText(this.today()) : this.dayOf(performance, ticketType).day
 
-  /** The blank whose guest the order stands for. A clash passes its guest on to the order that gives them a place. */
+  /**
+   * The manual ticket that this order represents. After a double sale, the customer is represented by the order that
+   * gives them a place.
+   */
   private blankOf(order: ListedOrder): ListedOrder['blank'] {
     const seats = (next: ListedOrder | undefined, manualTicket: ListedOrder['blank']) =>
       next?.tickets.some(({ eventId }) => eventId === manualTicket?.eventId)
@@ -140,7 +149,7 @@ export class DoorList {
     return manualTicket && seats(order, manualTicket) ? manualTicket : undefined
   }
 
-  /** Whether the order is a blank whose guest came in without a scan, on that day. */
+  /** Whether the order is a manual ticket whose customer was admitted without a scan on that day. */
   cameUnscanned(order: ListedOrder, performance: DoorPerformance): boolean {
     const manualTicket = this.blankOf(order)
     if (!manualTicket?.isInUse || manualTicket.eventId !== performance.eventId) return false
@@ -148,11 +157,11 @@ export class DoorList {
     return this.dayAt(manualTicket.soldFor ?? performance.start) === day
   }
 
-  /** A postponed performance admits nobody before its new day, so that no ticket is used up on the old one. */
+  /** A postponed performance admits no one before its new day, so that no ticket is used up on the old one. */
   awaitsNewDate = (performance: DoorPerformance): boolean =>
     performance.isPostponed && !performance.isCancelled && this.today() < performance.firstDay && !isOn(performance, this.now())
 
-  /** A blank counts as in on the day that it was sold for. On a new date its guest has yet to come. */
+  /** A manual ticket is treated as admitted on the day it was sold for. On a new date, its customer has yet to arrive. */
   needsNoScan(order: ListedOrder, { eventId, start }: Pick<DoorPerformance, 'eventId' | 'start'>): boolean {
     const manualTicket = this.blankOf(order)
     return (
@@ -160,7 +169,7 @@ export class DoorList {
     )
   }
 
-  /** Whether an entry is of the performance as it is dated now, and not of a night that was given up. */
+  /** Whether an entry belongs to the performance's current date, rather than to an abandoned one. */
   isEntryOf(key: string, { eventId, start }: Pick<DoorPerformance, 'eventId' | 'start'>): boolean {
     const [of, day = ''] = keyspace.entry.parts(key) ?? []
     return of === eventId && dayNumber(day) >= this.dayAt(start)
@@ -168,7 +177,7 @@ export class DoorList {
 
   private dayAt = (at: string): number => this.momentOf(Date.parse(at)).day
 
-  /** The day on which a ticket counts now. For a single performance that is its own, whatever the clock says. */
+  /** The day to which a ticket applies now. For a single performance, this is the performance's day regardless of the clock. */
   dayOf({ firstDay, lastDay, passes }: DoorPerformance, ticketType?: string): { day: string; isValid: boolean } {
     const within = (shiftMs: number) => Math.min(lastDay, Math.max(firstDay, this.today(shiftMs)))
     const days = firstDay < lastDay ? passes.find(pass => pass.ticketType === ticketType)?.days : undefined

@@ -9,16 +9,16 @@ export interface DoorPerformance extends Pick<Event, 'eventId' | 'name' | 'start
   firstDay: number
   lastDay: number
   isCancelled: boolean
-  /** It was postponed, or a manager changed its start on the day itself. */
+  /** The performance was postponed, or a manager changed its start on the day itself. */
   isPostponed: boolean
-  /** The day that it had before that. */
+  /** The day it was previously scheduled for. */
   oldDay?: number | undefined
   allowsReentry: boolean
   /** The ticket types that are valid on some days only. */
   passes: { ticketType: string; days: number[] }[]
 }
 
-/** What a door needs of the replica, as plain data for its disk. */
+/** The parts of the replica that a door needs, as plain data that can be saved to disk. */
 export interface DoorVenue {
   terminalId: string
   timeZone: string
@@ -38,7 +38,7 @@ export const noVenue: DoorVenue = {
 }
 
 const dayMs = 86_400_000
-/** A door can name the performance of a ticket that is this old. */
+/** A door can name the performance of a ticket up to this old. */
 const namedForMs = 30 * dayMs
 
 export function doorVenueOf(state: ReplicaState, terminalId: string, nowMs: number): DoorVenue {
@@ -55,7 +55,7 @@ export function doorVenueOf(state: ReplicaState, terminalId: string, nowMs: numb
         : [],
     )
     const [startMs, endMs] = [Date.parse(start), Date.parse(end ?? start)]
-    // A night that lasts until the morning is one day.
+    // A performance that runs past midnight is treated as a single day.
     const lastDay = momentOf(passes.length > 0 || endMs - startMs > dayMs ? endMs : startMs).day
     const allowsReentry = keptOf(state, reentry).get(reentry.key(eventId))?.isAllowed ?? false
     const isCancelled = status === 'cancelled'

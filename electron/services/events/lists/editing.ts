@@ -22,16 +22,17 @@ import { setEventWords, setTypeWords } from '../words'
 import { entriesOf, listSetting, usesOf, withEntries } from './entries'
 
 /**
- * Changes a list, and then gives a new name to the events that use the old one. A repetition renames those that a
- * failure left out.
- * @throws Refusal `EDITED_MEANWHILE`, also when an event has begun to use an entry that must be unused for this change
+ * Changes a list, then applies any new name to the events that use the old one. A retry renames any that a failure
+ * missed.
+ * @throws Refusal `EDITED_MEANWHILE`, including when an event has started using an entry that must be unused for this
+ * change
  */
 export async function editList(
   options: MakingOptions,
   by: Actor,
   { list, change }: Input<'events', 'editList'>,
 ): Promise<void> {
-  // An older till would still send guests to the venue's street.
+  // An older till would still send customers to the venue's own address.
   const isAway = 'wanted' in change && typeof change.wanted.where === 'object'
   if (isAway && !(await raiseFor(options, by, formatVersions.changes)))
     throw new Refusal('HOUSE_NOT_RAISED', {})
@@ -58,7 +59,7 @@ export async function editList(
   await caughtUp(options)
 }
 
-/** A price that was typed for one ticket must not become the sum for four. */
+/** A price entered for one ticket must not become the total for a party of four. */
 const mustBeUnused = (entry: ListEntry, change: ListChange) =>
   change.kind === 'remove'
     ? change.key === keyOfEntry(entry)

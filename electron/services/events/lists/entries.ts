@@ -7,15 +7,15 @@ import { placeIn, type ReplicaState, settingOf } from '../../../data/replica'
 import { firstNames } from '../../settings'
 import { type KnownEvent, knownEvents, openEvents } from '../known-events'
 
-/** The stored value of any list: event types and locations are names, the others are types with an id. */
+/** The stored value of any list. Event types and locations are plain names; the other lists hold types with an id. */
 interface StoredVenueList {
   names?: string[]
-  /** The locations that say where they are. */
+  /** The locations that have an address. */
   places?: ListEntry[] | undefined
   types?: ListEntry[]
 }
 
-/** A list's setting. Its schema checks each value that is read or written. */
+/** The setting that stores a list. Its schema validates every value that is read or written. */
 export const listSetting = (list: VenueListName) =>
   keyspace.config[list] as { key(): string; edit(kv: KeyValue): StoredVenueList; encode(value: unknown): string }
 
@@ -39,7 +39,7 @@ const usedBy: Record<VenueListName, (known: KnownEvent) => ListEntry[]> = {
   locations: ({ event }) => [{ name: event.location }],
 }
 
-/** The first entry of each key. */
+/** The first entry for each key. */
 export function distinct(entries: readonly ListEntry[]): ListEntry[] {
   const byKey = new Map<string, ListEntry>()
   for (const entry of entries) if (!byKey.has(keyOfEntry(entry))) byKey.set(keyOfEntry(entry), entry)
@@ -47,8 +47,8 @@ export function distinct(entries: readonly ListEntry[]): ListEntry[] {
 }
 
 /**
- * A list's stored entries, followed by the others that events use which are not over. A list that was never stored has
- * what any event has used. A venue without price types has the usual three.
+ * A list's stored entries, followed by any others used by events that are not over. A list that was never stored defaults
+ * to the entries used by any event. A venue without price types gets the usual three.
  */
 export function entriesOf(
   state: ReplicaState,
@@ -69,7 +69,7 @@ const usualPriceTypes = (state: ReplicaState): ListEntry[] =>
     name: firstNames(state).priceTypes[priceType],
   }))
 
-/** How many events that are not over use each entry of a list, by its key. */
+/** For each entry of a list, by key, the number of current or future events that use it. */
 export function usesOf(state: ReplicaState, list: VenueListName, nowMs: number): Map<string, number> {
   const uses = new Map<string, number>()
   for (const known of openEvents(state, nowMs))

@@ -5,8 +5,8 @@ import type { Uses } from '../../../terminal/uses'
 import { distinct, entriesOf, listSetting, withEntries } from './entries'
 
 /**
- * What a transaction that writes these prices must compare and write besides, so that the venue's list has their price
- * types. The counter takes its keys from that list.
+ * The extra comparisons and writes that add these prices' types to the venue's list in the same transaction. The
+ * counter's price keys come from that list.
  */
 export async function listedPrices(
   { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,

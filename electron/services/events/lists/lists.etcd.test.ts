@@ -25,7 +25,7 @@ const storedPriceTypes = async () =>
   (await venue.all(config.priceTypes.key())).flatMap(kv => config.priceTypes.read(kv).types)
 
 describe('the lists of a venue', () => {
-  it('keep what two managers add and move at the same time, once each', async () => {
+  it('keep two managers’ concurrent additions and moves, each exactly once', async () => {
     await using north = await venue.start()
     await using south = await venue.start('T02')
     const add = (till: TestTerminal, name: string) =>
@@ -41,7 +41,7 @@ describe('the lists of a venue', () => {
     expect(namesIn(south, 'locations')).toEqual(['Hall', 'Foyer'])
   })
 
-  it('refuse the second of two new names for one entry', async () => {
+  it('refuse the second of two renames of the same entry', async () => {
     await using till = await venue.start()
     await edit(till, 'priceTypes', { kind: 'add', wanted: student })
     const rename = (name: string) =>
@@ -53,7 +53,7 @@ describe('the lists of a venue', () => {
     expect(namesIn(till, 'priceTypes')).toEqual(['Adult', 'Child', 'Concession', 'Pupil'])
   })
 
-  it('row 18: each list can be edited, and gives a new name to the events that use the old one', async () => {
+  it('row 18: each list can be edited, and a rename is applied to the events that use the old name', async () => {
     await using till = await venue.start()
     const rename = (list: VenueListName, from: string, name: string, id = {}) =>
       edit(till, list, { kind: 'edit', seen: { ...id, name: from }, wanted: { ...id, name } })
@@ -68,7 +68,7 @@ describe('the lists of a venue', () => {
     expect(namesIn(till, 'eventTypes')).toEqual(['Chamber music'])
   })
 
-  it('have each price type that an event uses, and keep it and its rule until no event does', async () => {
+  it('include every price type that an event uses, and keep it and its rule until it is unused', async () => {
     await using till = await venue.start()
     await till.events.addPrice(by, { ...ofHall, price: { ...student, priceMinor: 5_00 } })
     expect((await storedPriceTypes()).map(({ name }) => name)).toEqual([
@@ -88,7 +88,7 @@ describe('the lists of a venue', () => {
     expect(await storedPriceTypes()).toHaveLength(3)
   })
 
-  it('get the new price types of a new event, with their rules', async () => {
+  it('gain a new event’s price types, with their rules', async () => {
     const level = config.level.encode({ level: formatVersions.ownHalls })
     await venue.keys.txn({ compare: [], success: [put(config.level.key(), level)] })
     await using till = await venue.start()
@@ -110,7 +110,7 @@ describe('the lists of a venue', () => {
     ['priceTypes', { name: 'Student' }],
     ['priceTypes', { ...student, party: 1 }],
     ['locations', student],
-  ])('take into %s no entry %j', (list, wanted) => {
+  ])('reject for %s the entry %j', (list, wanted) => {
     const input = venueListsContract.editList['~orpc'].inputSchema
     expect(input?.safeParse({ list, change: { kind: 'add', wanted } }).success).toBe(false)
   })

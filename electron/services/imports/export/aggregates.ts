@@ -4,7 +4,7 @@ import { indexOf, type OldEvent, oldDate, oldEventsOf } from './events'
 import { groupsOf } from './groups'
 import type { ExportSnapshot } from './stored'
 
-/** The venue in TickETCD's shape. */
+/** The venue's data in TickETCD's format. */
 export function aggregatesOf(stored: ExportSnapshot) {
   const aggregates = new Map<string, unknown>()
   const append = (key: string, item: unknown) => {
@@ -47,7 +47,7 @@ export function aggregatesOf(stored: ExportSnapshot) {
   return { aggregates, counts }
 }
 
-/** Customers who were not erased. @returns their names in the file, by username */
+/** Adds the customers who have not been erased. @returns their names in the file, by username */
 function addUsers({ users }: ExportSnapshot, aggregates: Map<string, unknown>): Map<string, string> {
   const oldNames = new Map<string, string>()
   for (const { username, name, email = '', role, erasedAt, imported } of users) {
@@ -59,7 +59,7 @@ function addUsers({ users }: ExportSnapshot, aggregates: Map<string, unknown>): 
   return oldNames
 }
 
-/** Imported purchases keep their place in their list. The venue's own follow by their time. */
+/** Imported purchases keep their position in their list. The venue's own purchases follow in chronological order. */
 const placeOf = ({ imported, startedAt }: Order) => imported?.n ?? Date.parse(startedAt)
 
 const ticketsOf = (lines: Order['lines'], { tickets }: OldEvent) =>

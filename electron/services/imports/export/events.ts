@@ -8,7 +8,7 @@ import { listKeys } from '../file/shapes'
 import { groupsOf } from './groups'
 import type { ExportSnapshot } from './stored'
 
-/** An event as TickETCD has it. `tickets` is by the venue's id of each type. */
+/** An event in TickETCD's format. `tickets` is keyed by the venue's id for each type. */
 export interface OldEvent {
   id: string
   value: Pick<Event, 'name' | 'description' | 'location' | 'type'> & {
@@ -21,7 +21,7 @@ export interface OldEvent {
   >
 }
 
-/** `2024-03-14 13:45`, as TickETCD's form for a new event writes it. */
+/** `2024-03-14 13:45`, as written by TickETCD's new event form. */
 export const oldDate = (instant: string, timeZone: string): string =>
   localAt(Date.parse(instant), timeZone).replace('T', ' ')
 
@@ -45,14 +45,14 @@ export function oldEventsOf(stored: ExportSnapshot): Map<string, OldEvent> {
       left += current
     }
     const value = { name, description, location, type, date: dateOf(event, stored), current_quantity: left }
-    // A copy of an imported event has its fields too.
+    // A copy of an imported event inherits its `imported` fields, so check that the id matches.
     return { id: imported && eventIdOf(imported.id) === eventId ? imported.id : eventId, value, tickets }
   }
   const shown = stored.events.filter(({ status }) => status !== 'draft' && status !== 'cancelled')
   return new Map(shown.map(event => [event.eventId, oldEvent(event)]))
 }
 
-/** A date keeps its spelling until the event is moved. */
+/** A date keeps its original format until the event is moved. */
 function dateOf({ start, imported }: Event, { timeZone, importZones }: ExportSnapshot): string {
   const readings = (date: string) =>
     importZones.flatMap(zone => [

@@ -17,7 +17,7 @@ interface ExportDecoder<Value> {
 
 export type ExportSnapshot = Awaited<ReturnType<typeof storedNow>>
 
-/** What an export is made from, at one revision. It leaves out what cannot be read: the audit reports that. */
+/** The source data for an export, at one revision. Unreadable values are skipped; the audit reports those. */
 export async function storedNow(connection: Connection, log: Log) {
   const state = await readVenueState(connection, log)
   const { revision } = await connection.range('', '\0', { limit: 1 })
@@ -33,7 +33,7 @@ export async function storedNow(connection: Connection, log: Log) {
     if (order.status === 'sold') orders.push(order)
   return {
     timeZone,
-    /** Those in which imported dates were read. */
+    /** The time zones in which imported dates were parsed. */
     importZones: (await values(keyspace.importRun)).map(({ terms }) => terms.timeZone),
     users: await values(keyspace.user),
     events: await values(keyspace.event),

@@ -5,18 +5,21 @@ const yearLast = /^(?<day>\d\d?)(?<mark>[-/.])(?<month>\d\d?)\k<mark>(?<year>\d{
 const clock =
   /^(?:,?\s+|T)(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>[0-5]\d)(?:\.\d+)?)?\s*(?:(?<half>[ap])\.?m\.?)?\s*(?<zone>Z|UTC|[+-]\d\d:?\d\d)?$/i
 
-/** What a date of the file means. Without a time it is noon, which is that business day in every venue. */
+/** A parsed date from the file. A missing time defaults to noon, which falls on that business day in every venue. */
 export interface ParsedDate {
   atMs: number
   hasTime: boolean
 }
 
-/** What stands first in a date with slashes: as the file's other dates show it, or, with `-first`, as somebody has said. */
+/**
+ * Which part comes first in a date with slashes. Inferred from the file's other dates or, with the `-first` suffix,
+ * specified by the user.
+ */
 export type SlashOrder = 'day' | 'month' | 'either' | 'day-first' | 'month-first'
 
 const slashDatesIn = (json: string) => [...json.matchAll(/"\s*(\d\d?)\/(\d\d?)\/\d{4}[^"m]{0,24}"/gi)]
 
-/** The order that the dates in this JSON show by their days from the 13th on; undefined without such a date. */
+/** Infers the order from dates in this JSON whose day is 13 or higher; undefined if there is no such date. */
 export function slashOrderIn(json: string): SlashOrder | undefined {
   const dates = slashDatesIn(json)
   const hasDayAt = (place: 1 | 2) => dates.some(date => Number(date[place]) > 12)
@@ -28,14 +31,14 @@ const months = 'January February March April May June July August September Octo
   ' ',
 )
 
-/** The question about the first date in this JSON that can mean two days. */
+/** The question to ask about the first ambiguous date in this JSON. */
 export function doubtIn(json: string): string | undefined {
   const [text, a, b] = slashDatesIn(json).find(date => Number(date[1]) !== Number(date[2])) ?? []
   const named = (day = '', month = '') => `${Number(day)} ${months[Number(month) - 1]}`
   return text && `Is ${text} ${named(a, b)} or ${named(b, a)}? Add --dates day-first or --dates month-first.`
 }
 
-/** `4 Jul 2024` and `July 4, 2024` as `4-7-2024`. */
+/** Converts `4 Jul 2024` and `July 4, 2024` to `4-7-2024`. */
 const inDigits = (text: string) =>
   text
     .replace(/^([a-z]{3,9})\.? (\d\d?),? /i, '$2 $1 ')
@@ -45,9 +48,9 @@ const inDigits = (text: string) =>
     })
 
 /**
- * Reads a date as TickETCD's generator, its forms and `toLocaleString` write it. The day stands before the month,
- * except with slashes and AM or PM, or where the file's `order` says otherwise.
- * @returns undefined for a date that does not exist, or that can mean two days, such as `04/05/2024`
+ * Parses a date as written by TickETCD's generator, its forms or `toLocaleString`. The day comes before the month, unless
+ * the date has slashes and AM or PM, or the file's `order` specifies otherwise.
+ * @returns undefined for an invalid date, or an ambiguous one such as `04/05/2024`
  */
 export function dateIn(text: string, timeZone: string, order: SlashOrder = 'day'): ParsedDate | undefined {
   const trimmed = inDigits(text.trim())

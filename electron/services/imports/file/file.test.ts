@@ -18,7 +18,7 @@ const pretty = JSON.stringify(Object.fromEntries(pairs), null, 2)
 const base64 = (text: string) => Buffer.from(text).toString('base64')
 const read = (content: string | Buffer) => linesOf(Buffer.from(content))
 
-describe('the forms of a file', () => {
+describe('file formats', () => {
   const kvs = asStrings.map(([key, value]) => ({ key: base64(key), value: base64(value), version: 1 }))
   it.each<[string, string | Buffer, number]>([
     ['one object', pretty, 8],
@@ -34,18 +34,18 @@ describe('the forms of a file', () => {
     ['comments', `// A shop\n${pretty.replace('{', '{ // Users')}`, 9],
     ['a code fence', `\`\`\`json\n${pretty}\n\`\`\`\n`, 9],
     ['escaped letters', pretty.replaceAll('ë', '\\u00eb'), 8],
-  ])('reads %s, and knows the line of a key', (_, content, line) => {
+  ])('reads %s, and reports a key’s line number', (_, content, line) => {
     const lines = read(content)
     expect(lines.map(({ key, value }) => [key, value])).toEqual(pairs)
     expect(lines[1]?.line).toBe(line)
   })
 
-  it('refuses a file that is cut anywhere, and quotes nothing of it', () => {
+  it('refuses a file truncated at any point, without quoting from it', () => {
     for (let length = 1; length < pretty.length; length++)
       expect(() => read(pretty.slice(0, length))).toThrow(/^The file is cut off in line \d\. Copy[\w ,]+\.$/)
   })
 
-  it('names the line that is not JSON', () => {
+  it('identifies the line that is not JSON', () => {
     expect(() => read(pretty.replace('"hunter2",', '"hunter2"'))).toThrow('Line 6 is not JSON')
     expect(() => read(pretty.replace('"hunter2"', 'hunter2'))).toThrow(
       /^[\w ]+ is not JSON\. Check its quotes/,
@@ -75,7 +75,7 @@ it.each([
   expect(dateIn(text, 'Europe/Berlin')?.atMs).toBe(utc && Date.parse(`${utc}Z`))
 })
 
-describe('what does not add up', () => {
+describe('inconsistent data', () => {
   const event = { name: 'Show', location: 'Porto', type: 'magic', date: '2024-03-13', current_quantity: '7' }
   const ticket = { total_quantity: '10', current_quantity: 7, price: '23.99' }
   const buys = (type: string, quantity: unknown) => [{ date: '2024-03-01', tickets: [{ type, quantity }] }]
@@ -128,7 +128,7 @@ describe('what does not add up', () => {
     ['3/13/2024 20:30', ['2024-03-01T14:05:00.000Z']],
     ['3/13/2024, 8:30:00 PM', ['2024-01-03T14:05:00.000Z']],
     ['3/13/2024 20:30 and 13/3/2024 20:30', []],
-  ])('beside %s, the date 3/1/2024 14:05 is %j', (others, instants) => {
+  ])('alongside %s, the date 3/1/2024 14:05 is %j', (others, instants) => {
     const [date, second = date] = others.split(' and ')
     const { sales, questions } = changed({
       'event:e': { ...event, date },
@@ -141,13 +141,13 @@ describe('what does not add up', () => {
     expect(questions.some(({ id }) => id === 'unreadable')).toBe(instants.length === 0)
   })
 
-  it('of a key that comes twice, the last value counts', () => {
+  it('the last value of a duplicate key wins', () => {
     const { users, questions } = shopOf('{"user:a": {"name": "First"},\n"user:a": {"name": "Last"}}')
     expect(users.map(({ name }) => name)).toEqual(['Last'])
     expect(questions).toMatchObject([{ id: 'twice', line: 1 }])
   })
 
-  it('a number that is none makes only its line unreadable', () => {
+  it('an invalid number makes only its own line unreadable', () => {
     const { questions } = shopOf(
       JSON.stringify({ ...base, 'ticket:e:red': { ...ticket, price: 0.5 } }).replace('0.5', 'NaN'),
     )

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { v5 } from 'uuid'
 
-/* The venue's ids follow from TickETCD's, so that a second import finds what the first one wrote. */
+/* The venue's ids are derived from TickETCD's, so that a second import finds what the first one wrote. */
 
 export const uuidForm = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 const wholeUuid = new RegExp(`^${uuidForm.source}$`)
@@ -11,7 +11,7 @@ const idOf = (old: string, ...more: string[]) =>
 
 export const eventIdOf = (oldId: string): string => idOf(oldId, 'event')
 
-/** The address counts too: the `johndoe` of another shop is somebody else. */
+/** Includes the email address, because `johndoe` in another shop is a different person. */
 export const usernameOf = (oldName: string, email: string): string =>
   idOf(oldName, 'user', email.toLowerCase())
 

@@ -4,28 +4,29 @@ import { ImportFailure } from '../failure'
 
 /** One aggregate of a file. */
 export interface ShopFileLine {
-  /** Where its key stands, from 1. */
+  /** The 1-based line number of its key. */
   line: number
   key: string
   value: unknown
-  /** The key comes again further down. As in etcd, the last value counts. */
+  /** The key appears again further down. As in etcd, the last value wins. */
   isReplaced: boolean
 }
 
-/** `spelled` is the key as the file has it, where that differs. */
+/** `spelled` is the key as written in the file, if that differs. */
 type ShopKeyValue = { key: string; value: unknown; spelled?: string }
 
 const jsonString = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"/.source
 
-/** What stands around text that was copied from a Markdown page. */
+/** The code fences around text copied from a Markdown page. */
 const codeFence = /^```\w*$/gm
 
 export const noAggregates = () =>
   new ImportFailure('The file has no keys of TickETCD, such as "user:johndoe" or "event:…".')
 
 /**
- * Reads one JSON object, a list of pairs, JSON lines, or what `etcdctl get` prints. A value may be JSON in a string.
- * @throws ImportFailure, whose sentence never quotes the file: it holds passwords
+ * Reads a single JSON object, a list of pairs, JSON lines, or the output of `etcdctl get`. A value may be JSON in a
+ * string.
+ * @throws ImportFailure, whose message never quotes the file, because the file contains passwords
  */
 export function linesOf(bytes: Uint8Array): ShopFileLine[] {
   const plain = decoded(bytes).replace(/\r\n?/g, '\n').replace(codeFence, '').trimEnd()
@@ -55,8 +56,8 @@ function decoded(bytes: Uint8Array): string {
 }
 
 /**
- * The examples in TickETCD's own pages have comments, and a comma before each closing bracket. Python writes `NaN`,
- * which becomes `null`, so that only its line is unreadable.
+ * The examples in TickETCD's documentation have comments and trailing commas. Python writes `NaN`, which is converted to
+ * `null` so that only that line is unreadable.
  */
 const asStrictJson = (text: string) =>
   text
@@ -66,7 +67,7 @@ const asStrictJson = (text: string) =>
 
 const outsideStrings = ({ source }: RegExp) => new RegExp(`(${jsonString})|${source}`, 'g')
 
-/** `etcdctl get` prints a key and its value on a line each. Every key keeps its line. */
+/** `etcdctl get` prints each key and its value on separate lines. Every key keeps its line number. */
 function listingAsJson(text: string): string {
   const rows = text.split('\n')
   if (!/^\w+:/.test(text) || rows.some((row, n) => n % 2 === 0 && /^\s*[[{"]/.test(row))) throw noAggregates()
@@ -84,7 +85,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** The whole text as one JSON value, or each of its lines as one. */
+/** Parses the whole text as one JSON value, or else each line as a separate value. */
 function documentsIn(text: string): unknown[] {
   const rows = text.split('\n')
   try {
@@ -122,7 +123,7 @@ function pairsIn(json: unknown): ShopKeyValue[] {
   return kvs.flatMap(pairsIn).map(kv => ({ key: plain(kv.key), value: plain(kv.value), spelled: kv.key }))
 }
 
-/** The lines in which each of these strings stands. `JSON.parse` tells neither that, nor of a key that comes twice. */
+/** The line numbers at which each of these strings appears. `JSON.parse` reports neither positions nor duplicate keys. */
 function placesOf(keys: ReadonlySet<string>, text: string): Map<string, number[]> {
   const places = new Map<string, number[]>()
   let line = 1

@@ -21,7 +21,7 @@ type All = <K extends ShopRecordKind>(kind: K) => ShopFileRecord<K>[]
 
 const leftOut = 'The line is left out.'
 
-/** Checks each line by itself, then against the others. */
+/** Validates each line on its own, then against the others. */
 export function readShop(lines: readonly ShopFileLine[], locale: Locale): ImportedShop {
   const questions: ShopImportQuestion[] = []
   const ask = askingInto(questions)
@@ -56,12 +56,12 @@ export function readShop(lines: readonly ShopFileLine[], locale: Locale): Import
   }
 }
 
-/** Asks once if neither the flags nor the file say which of day and month stands first. */
+/** Asks once if neither the flags nor the file show whether the day or the month comes first. */
 function slashOrderOf(lines: readonly ShopFileLine[], { dates }: Locale, ask: AskShopQuestion): SlashOrder {
   const order = dates === 'day-first' || dates === 'month-first' ? dates : slashOrderIn(JSON.stringify(lines))
   if (order) return order
   for (const line of lines) {
-    // The question quotes the date, and a password can look like one.
+    // The question quotes the date, and a password can look like a date.
     const doubt = /^(event|purchase):/.test(line.key) && doubtIn(JSON.stringify(line))
     if (!doubt) continue
     ask(line, 'date-order', doubt)
@@ -100,7 +100,7 @@ function byKind(lines: readonly ShopFileLine[], locale: Locale, ask: AskShopQues
 
 export const withoutAddress = 'The person comes in without an address, and cannot sign in.'
 
-/** By their name in TickETCD. */
+/** Keyed by their name in TickETCD. */
 function usersOf(read: readonly ShopFileRecord<'user'>[], ask: AskShopQuestion): Map<string, ShopUser> {
   const owners = new Map<string, ShopFilePosition>()
   const usable = (email: string, where: ShopFilePosition) => {
@@ -120,7 +120,7 @@ function usersOf(read: readonly ShopFileRecord<'user'>[], ask: AskShopQuestion):
   )
 }
 
-/** By their id in TickETCD, each with its ticket types. */
+/** Keyed by their id in TickETCD, each with its ticket types. */
 function eventsOf(all: All, ask: AskShopQuestion): Map<string, ShopEvent> {
   const events = new Map<string, ShopEvent>()
   for (const {

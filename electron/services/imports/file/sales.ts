@@ -1,7 +1,7 @@
 import type { ShopRecordValue } from './shapes'
 import type { AskShopQuestion, ShopOffer, ShopSale, ShopEvent, ShopUser, ShopFilePosition } from './shop'
 
-/** Finds the user and the event that a line names, or asks about the line. */
+/** Finds the user and event that a line refers to, or raises a question about the line. */
 export type ShopLookup = (
   where: ShopFilePosition,
   oldName: string,
@@ -9,8 +9,8 @@ export type ShopLookup = (
 ) => { user: ShopUser; event: ShopEvent } | undefined
 
 /**
- * The purchases that fit, in the order of the file. Tickets that the counts call sold beyond those get a sale without
- * a buyer, so that the revenue is TickETCD's and nobody sells their places again.
+ * The valid purchases, in file order. Any further tickets that the counts show as sold get a sale without a buyer, so
+ * that the revenue matches TickETCD's and their places are not sold again.
  */
 export function salesOf(
   purchases: readonly { where: ShopFilePosition; parts: string[]; value: ShopRecordValue<'purchase'> }[],
@@ -25,7 +25,7 @@ export function salesOf(
   return [...bought, ...events.flatMap(event => unexplained(event, ask))]
 }
 
-/** All purchases of a line, or none. */
+/** Accepts either all of a line's purchases or none. */
 function accepted(
   where: ShopFilePosition,
   purchases: ShopRecordValue<'purchase'>,
@@ -41,7 +41,7 @@ function accepted(
   for (const [n, { date, tickets: wanted }] of purchases.entries()) {
     const tickets: ShopSale['tickets'] = []
     for (const { type, quantity } of wanted.filter(({ quantity }) => quantity > 0)) {
-      // TickETCD's form for a new event writes the type in small letters.
+      // TickETCD's new event form writes the type in lower case.
       const offer = event.offers.get(type) ?? event.offers.get(type.toLowerCase())
       if (!offer) return refused('unknown-type', `The event has no ticket type "${type}".`)
       const count = (sold.get(offer) ?? offer.sold) + quantity

@@ -9,11 +9,11 @@ import { dateIn, type SlashOrder } from './dates'
 export interface Locale {
   currency: string
   timeZone: string
-  /** `day-first` or `month-first`, if somebody has said how to read `7/4/2024`. */
+  /** `day-first` or `month-first`, if the user has specified how to read `7/4/2024`. */
   dates?: string | undefined
 }
 
-/** A field that `read` understands, whether the file has it in quotes or not. */
+/** A field parsed by `read`, whether or not it is quoted in the file. */
 const field = <T>(wanted: string, read: (text: string) => T | undefined) =>
   z
     .union([z.string(), z.number(), z.boolean()], `is missing, or is not ${wanted}`)
@@ -23,7 +23,7 @@ const field = <T>(wanted: string, read: (text: string) => T | undefined) =>
       return value ?? z.NEVER
     })
 
-/** TickETCD stores a form's empty field as it is, and counts it as 0. */
+/** TickETCD stores an empty form field as is, and treats it as 0. */
 const whole = (least: number) =>
   field(least < 0 ? 'a whole number up to 1000000' : 'a whole number from 0 to 1000000', text =>
     /^(-?\d+(\.0{1,2})?)?$/.test(text) && Number(text) >= least && Number(text) <= 1_000_000
@@ -31,7 +31,7 @@ const whole = (least: number) =>
       : undefined,
   )
 
-/** Removes what floating point adds, as in 23.990000000000002, and zeros after the currency's last digit. */
+/** Removes floating-point noise, as in 23.990000000000002, and trailing zeros beyond the currency's precision. */
 function priceIn(text: string, currency: string): number | undefined {
   const rounded = Number(text).toFixed(currencyDigits(currency))
   const isRounded = Math.abs(Number(text) - Number(rounded)) < 1e-9 && !/^\d+\.\d{3}$/.test(text)
@@ -54,7 +54,7 @@ const words = (most: number | null) => {
 const record = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape, 'is not a JSON object')
 const list = <Item extends z.ZodType>(item: Item) => z.array(item, 'is not a JSON list')
 
-/** TickETCD's aggregates. No message about a user quotes a value. */
+/** TickETCD's aggregates. Error messages about a user never quote a value. */
 export function shapesIn({ currency, timeZone }: Locale, order: SlashOrder) {
   const date = field('a clear date such as 2024-03-14 13:45', text => {
     const dated = dateIn(text, timeZone, order)
@@ -106,7 +106,7 @@ export const listKeys = {
   ticketTypes: 'ticket:types',
 }
 
-/** The first form that fits counts. A username may contain colons; an event's id may not. */
+/** The first matching pattern wins. A username may contain colons; an event id may not. */
 const keyForms: [ShopRecordKind, RegExp][] = [
   ...Object.entries(listKeys).map(([kind, key]): [ShopRecordKind, RegExp] => [kind as ShopRecordKind, new RegExp(`^${key}$`)]),
   ['user', /^user:(.{1,200})$/s],

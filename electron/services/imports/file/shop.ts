@@ -2,10 +2,10 @@ import type { ShopQuestion } from '#shared/imports/ticketcd'
 import type { ShopFileLine } from './lines'
 import type { listKeys, ShopRecordValue } from './shapes'
 
-/** Where an aggregate stands in the file. */
+/** An aggregate's position in the file. */
 export type ShopFilePosition = Pick<ShopFileLine, 'line' | 'key'>
 
-/** What does not add up in a line, and what becomes of the line if the rest comes in. */
+/** An inconsistency in a line, and what happens to that line if the rest is imported. */
 export interface ShopImportQuestion extends ShopFilePosition {
   id: ShopQuestion
   text: string
@@ -32,7 +32,7 @@ export interface ShopOffer extends ShopRecordValue<'ticket'> {
   /** The id of its ticket type and of its area. */
   type: string
   name: string
-  /** How many of its places the accepted sales take. */
+  /** The number of its places taken by the accepted sales. */
   sold: number
 }
 
@@ -47,11 +47,11 @@ export interface ShopEvent extends ShopRecordValue<'event'> {
 export interface ShopSale {
   event: ShopEvent
   tickets: { offer: ShopOffer; quantity: number }[]
-  /** Absent for tickets that the file counts as sold, and that no purchase explains. `n` is its place in its list. */
+  /** Absent for tickets that the file counts as sold without a matching purchase. `n` is the purchase's position in its list. */
   purchase?: { where: ShopFilePosition; buyer: ShopUser; date: ShopRecordValue<'event'>['date']; n: number }
 }
 
-/** Everything of a file that can come in. */
+/** Everything in a file that can be imported. */
 export interface ImportedShop {
   users: ShopUser[]
   events: ShopEvent[]

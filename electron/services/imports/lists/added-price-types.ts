@@ -8,13 +8,16 @@ const setting = listSetting('priceTypes')
 const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
   types.flatMap(({ prices }) => prices.map(price => price.priceType))
 
-/** A programme may add price types to the venue's list. They go with the last imported performance that has them. */
+/**
+ * An imported programme may add price types to the venue's list. They are removed with the last imported performance that
+ * uses them.
+ */
 export function openAddedPriceTypes({ connection, replica, clock }: ListImportDependencies, events: readonly ExistingRecord[]) {
   const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
   const ofVenue = entriesOf(replica.state, 'priceTypes', clock.now())
     .map(entry => entry.priceType)
     .filter(priceType => !added.has(priceType ?? ''))
-  /** By the performances that lose their prices. */
+  /** The dropped price types, keyed by the performance that is losing its prices. */
   const givenUp = new Map<string, readonly string[]>()
 
   return {

@@ -3,7 +3,7 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { keyspace, oldCodePrefix } from '../../../data/keyspace'
 import { allOrders } from '../../orders'
 
-/** @returns whether a code is that of a gift card, of a voucher, or of an imported ticket or order */
+/** @returns whether a code belongs to a gift card, a voucher, or an imported ticket or order */
 export async function codesInUse(connection: Connection, name: 'gift' | 'voucher' | 'oldCode') {
   const kind = keyspace[name]
   const markOf = name === 'oldCode' ? oldCodePrefix : joined
@@ -14,7 +14,7 @@ export async function codesInUse(connection: Connection, name: 'gift' | 'voucher
   return (code: string | undefined): boolean => code !== undefined && marks.has(markOf(code))
 }
 
-/** The gift cards that have paid for an order, or have taken a refund. */
+/** The gift cards that have paid for an order or received a refund. */
 export async function codesInOrders(connection: Connection): Promise<Set<string>> {
   const codes = new Set<string>()
   for await (const { order } of allOrders(connection, { where: ({ value }) => value.includes('"gift"') }))

@@ -23,7 +23,7 @@ import {
 const { gift, voucher } = keyspace
 type StoredVoucher = ReturnType<typeof voucher.read>
 
-/** Codes that differ only in capitals, spaces and hyphens are one. */
+/** Codes that differ only in case, spaces and hyphens are treated as the same. */
 function byCode<Value extends ImportableRecord>(records: readonly ExistingRecord<Value>[], kind: typeof gift | typeof voucher) {
   const codeOf = ({ key }: ExistingRecord<Value>) => kind.parts(key)?.[0] ?? ''
   return { codeOf, known: new Map(records.map(held => [joined(codeOf(held)), held])) }
@@ -56,7 +56,7 @@ export async function giftShelf({
     return { code: codeOf(held), balanceMinor, currency, until, ...(isCancelled && { isCancelled }) }
   }
 
-  /** The books learn what is owed from the audit trail, as for a card that a manager issues. */
+  /** The liability reaches the accounts through the audit trail, as for a card that a manager issues. */
   function owed({ key }: ExistingRecord<StoredGift>, moreMinor: number, currency: string): Deed[] {
     const detail = { amountMinor: Math.abs(moreMinor), currency }
     return moreMinor === 0
@@ -92,7 +92,7 @@ export async function giftShelf({
       const isUnused = !held || isBlank(held.value, currency)
       if (held && isUnused && isOver) return { fate: 'void' }
       if (!held || (isUnused && !isFromFiles(held.value))) {
-        // A cashier must be able to tell a card that is over from one that the move has missed.
+        // Import void cards too, so that a cashier can distinguish them from cards that the migration missed.
         const value = made<StoredGift>({ v: 1, ...fields, state, currency }, { importId })
         const own = held ?? newHeld(gift.key(code), value)
         known.set(joined(code), own)
@@ -102,7 +102,7 @@ export async function giftShelf({
       const had = held.value
       const here = entryOf(held)
       if (!isFromFiles(had) || had.currency !== currency) {
-        // A balance that has fallen in both systems was spent twice, also if it is the same.
+        // A balance that has fallen in both systems was spent twice, even if the two balances are equal.
         const hasFallen =
           had.brought && had.state !== 'cancelled' && (isCancelled || said.balanceMinor < had.issuedMinor)
         const isSame =
@@ -119,7 +119,7 @@ export async function giftShelf({
     async restore(held, value) {
       if (value) return saved(held, value)()
       const { issuedMinor, currency } = held.value
-      // An order may have paid with it and got the money back.
+      // The card may have paid for an order that was later refunded.
       if (held.modRevision !== held.createRevision && (await inOrders()).has(codeOf(held))) return 'has-paid'
       return { held, ops: [remove(held.key)], entries: owed(held, -issuedMinor, currency) }
     },
@@ -181,7 +181,7 @@ export async function voucherShelf({
         : { fate: 'kept', here }
     },
     restore: async (held, value) => (value ? saved(held, value)() : { held, ops: [remove(held.key)] }),
-    // A file cannot say for which events a voucher is, and without them it would be worth more.
+    // A file cannot restrict a voucher to certain events, and without that restriction it would be worth more.
     entries: () =>
       records.flatMap(held => {
         const { discount, maxUses, uses, eventIds } = held.value

@@ -27,7 +27,7 @@ type CustomerToImport = ImportEntry<'customers'>
 type ExistingCustomer = ExistingRecord<User>
 
 const { user, email: owner, purchase } = keyspace
-/** A reminder that a till has sent by itself is no use of a customer. */
+/** An automatic reminder does not mark a customer record as used. */
 const messages: readonly Aggregate[] = [keyspace.inbox, keyspace.mail]
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 const addressKey = (email: string | undefined) => email && owner.key(email.toLowerCase())
@@ -41,7 +41,7 @@ const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents
   ...(!isUndated && { at }),
 })
 
-/** @param fillsOnly no row replaces what a customer has, as in a list of tickets, whose orders may be old */
+/** @param fillsOnly only fill in missing details, as for a ticket list, whose orders may be old */
 export async function customerShelf(
   { parts: { connection, clock }, importId }: ListImportContext,
   { fillsOnly = false } = {},
@@ -50,14 +50,14 @@ export async function customerShelf(
   const all = await readAll(connection, user)
   const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
   const byName = new Map(records.map(held => [held.value.username, held]))
-  /** By address, telephone number, old number and name, each with a sign of its own in front. */
+  /** Indexed by email address, phone number, old customer number and name, each with its own prefix character. */
   const index = new Map<string, ExistingCustomer[]>()
   const under = (sign: string, text: string | undefined) => (text && index.get(sign + text)) || []
   function list(held: ExistingCustomer, person = personKey(held.value.name)) {
     const { email, phone, brought, notes } = held.value
     for (const [sign, text] of [
       ['@', email?.toLowerCase()],
-      // Whoever shares an address has it in the notes.
+      // A customer who shares an email address has it in their notes.
       ...(notes?.includes('@') ? notes.split('\n').map(line => ['@', line.toLowerCase()] as const) : []),
       ['+', phoneEnd(phone)],
       ['#', brought?.oldId],
@@ -67,7 +67,7 @@ export async function customerShelf(
         index.set(sign + text, [held])
   }
   for (const [n, held] of all.entries()) {
-    // An address of the staff is taken too.
+    // Include staff, because their email addresses are taken too.
     if (!held.value.erasedAt) list(held)
     if (n % 2_000 === 0) await new Promise(setImmediate)
   }
@@ -79,15 +79,15 @@ export async function customerShelf(
   }
   const customers = (found: readonly ExistingCustomer[]) => found.filter(({ value }) => value.role === 'customer')
 
-  /** A name alone joins nobody, unless the postal address fits too, or a file brought that name before. */
+  /** A name alone is not a match, unless the postal address also matches or that name was imported before. */
   function find(entry: CustomerToImport): ExistingCustomer | undefined {
     const { oldId, email, phone, name, address = '', namesakes = 0, consents } = entry
     const atAddress = customers([ownerOf(email)].filter(held => held !== undefined))
     const sharing = customers(under('@', email?.toLowerCase())).filter(held => !atAddress.includes(held))
     const hasOtherId = ({ value }: ExistingCustomer) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
-    // A buyer who has only a name is not the customer who had a number.
+    // A buyer with only a name does not match a customer who has a customer number.
     const isNumbered = ({ value }: ExistingCustomer) => fillsOnly && !oldId && !address && value.brought?.oldId
-    // Two rows of one file with two email addresses are two people, as are two numbers of the old system.
+    // Rows in one file with different email addresses, or different old customer numbers, are different people.
     const isOther = (held: ExistingCustomer) =>
       email &&
       held.value.email &&
@@ -95,28 +95,28 @@ export async function customerShelf(
     const isReached = ({ value }: ExistingCustomer) =>
       (email && value.email?.toLowerCase() === email.toLowerCase()) ||
       (phoneEnd(phone) && phoneEnd(value.phone) === phoneEnd(phone))
-    // Of two who share an address, a later file may name the other first.
+    // If two people share an email address, a later file may list the other one first.
     const noted = customers([ownerOf(entry.notes?.split('\n')[0]) ?? []].flat())
-    // A list of tickets may call its buyer `Mrs Crane`.
+    // A ticket list may give the buyer as just `Mrs Crane`.
     const isOnlySurname = fillsOnly && fullWordsIn(name) === 1
     const fitsSurname = ({ value }: ExistingCustomer) =>
       isOnlySurname && sharesWord(entry, value) && !hasOtherFirstName(entry, value)
-    // Somebody with details of their own is another person, but a no must reach the address.
+    // A row with its own details is a different person, but an opt-out must still apply to the email address.
     const isAboutAddress =
       !entry.hasDied &&
       consents?.newsletter &&
       !(consents.newsletter.isGiven && (phone ?? oldId ?? entry.address))
     const found =
-      // The venue's own export has the username as the number.
+      // The venue's own export uses the username as the customer number.
       [byName.get(oldId ?? '')].find(held => held && isAlike(entry, held.value)) ??
-      // A list of tickets often has a short or an earlier name beside the number.
+      // A ticket list often has a shortened or former name next to the number.
       customers(under('#', oldId)).find(
         held => isAlike(entry, held.value) || isReached(held) || (fillsOnly && sharesWord(entry, held.value)),
       ) ??
       [...sharing, ...(email ? [] : noted)].find(
         held => personKey(held.value.name) === personKey(name) && !hasOtherId(held),
       ) ??
-      // An answer about the newsletter is about the address, whatever the name.
+      // Newsletter consent applies to the email address, whatever the name.
       atAddress.find(held => isAlike(entry, held.value) || isAboutAddress || fitsSurname(held)) ??
       sharing.find(fitsSurname) ??
       customers(under('+', phoneEnd(phone))).find(
@@ -140,13 +140,13 @@ export async function customerShelf(
     const consents = { ...had?.consents }
     for (const purpose of purposes) {
       const [said, last] = [answers[purpose], consents[purpose]]
-      // A no that still has the date of the yes was given later.
+      // An opt-out that still has the consent's date must have been given later.
       const answer =
         said && !said.isGiven && last?.isGiven && said.at === last.at ? { ...said, at: undefined } : said
       if (!answer || (!answer.at && answer.isGiven === last?.isGiven)) continue
       const dated = { ...answer, at: answer.at ?? began, ...(!answer.at && { isUndated: true }) }
       const isNews = answer.at !== last?.at || answer.isGiven !== last?.isGiven
-      // A yes without a date never undoes a no, in whichever order they come.
+      // An undated consent never overrides an opt-out, whichever is imported first.
       const beatsUndated = !answer.isGiven && last?.isGiven && last.isUndated
       if (answer.at ? beatsUndated || (outweighs(dated, last) && isNews) : !last || !answer.isGiven)
         consents[purpose] = dated
@@ -224,7 +224,7 @@ export async function customerShelf(
     }
     const held = keptOf(found)
     const had = held.value
-    // What the venue has typed stays, and only its gaps are filled.
+    // Details entered at the venue are kept; only the gaps are filled.
     const replaces =
       !fillsOnly &&
       isFromFiles(had) &&
@@ -237,7 +237,7 @@ export async function customerShelf(
     if (had.address && (isAddressPart || isKnownAddress) && said.address !== had.address)
       said.address = undefined
     const other = ownerOf(said.email)
-    // Whoever shares an address has it in the notes.
+    // A customer who shares an email address has it in their notes.
     const isShared =
       other && keptOf(other) !== held && !had.notes?.toLowerCase().includes(`${said.email}`.toLowerCase())
     if (isShared && !fillsOnly) said.notes = withLines(said.email, said.notes ?? '')
@@ -245,11 +245,11 @@ export async function customerShelf(
       !isAlike(entry, had) &&
       (!sharesWord(entry, had) || hasOtherFirstName(entry, had)) &&
       !(oldId && oldId === had.brought?.oldId)
-    // Another person at the address answers only for its emails.
+    // For another person at the same email address, only the newsletter consent applies.
     const { newsletter } = entry.consents ?? {}
     const answering: CustomerToImport = isStranger ? { ...entry, consents: newsletter && { newsletter } } : entry
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
-    // Without a number, `J Smith` does not replace `John Smith`, nor does another person at the address.
+    // Without a customer number, neither `J Smith` nor another person at the same address replaces `John Smith`.
     const isCorrected =
       isAlike(entry, had) &&
       personKey(said.name) !== personKey(had.name) &&
@@ -269,9 +269,9 @@ export async function customerShelf(
       had.email &&
       !had.notes?.toLowerCase().includes(`${said.email}`.toLowerCase())
     if (said.email && isFurtherAddress) fields.notes = withLines(fields.notes, said.email)
-    // Several columns share the notes, so a line that a file lacks may be an empty cell.
+    // The notes combine several columns, so a line missing from a file may just be an empty cell.
     if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
-    // A later file finds the customer by this number. The venue's own export has the username in its place.
+    // A later file finds the customer by this number. The venue's own export uses the username instead.
     const getsNumber =
       !fillsOnly && !had.brought?.oldId && oldId !== had.username && under('#', oldId).length === 0
     const value = changed(had, fields, importId, getsNumber ? oldId : undefined)

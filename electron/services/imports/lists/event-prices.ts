@@ -9,11 +9,11 @@ import { firstNames } from '../../settings'
 import { termsOf } from '../venue/terms'
 import { listedPriceType, newPriceType } from './price-types'
 
-/* A file has a performance's prices by the names of its places; the venue has them by ticket type. */
+/* A file lists a performance's prices by zone or area name; the venue stores them by ticket type. */
 
 type EventToPrice = ImportEntry<'events'>
 
-/** Undefined unless all its tickets have the same first price. */
+/** Undefined unless all of the event's ticket types have the same first price. */
 export function singlePrice({ inventories }: ReplicaState, { eventId }: Event): number | undefined {
   const prices = new Set(
     [...(inventories.get(eventId)?.ticketTypes.values() ?? [])].map(
@@ -47,7 +47,7 @@ export function partPrices(state: ReplicaState, event: Event): EventToPrice['par
   return new Set(all?.map(price => price.priceMinor)).size > 1 ? all : undefined
 }
 
-/** The zones of a plan that have seats, each with the names of the sections that those are in. */
+/** The zones of a plan that have seats, each with the names of the sections that contain those seats. */
 export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' | 'zones'>) {
   const { venueId } = termsOf(state, {})
   const painted = plan.sections.map(({ sectionId, name }) => {
@@ -63,7 +63,7 @@ export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' 
     .filter(({ sections }) => sections.length > 0)
 }
 
-/** The further prices for one person: those that all its tickets have alike, and then those of single zones. */
+/** The additional single-person prices: first those shared by all ticket types, then those specific to a zone. */
 export function otherPrices(state: ReplicaState, event: Event): EventToPrice['otherPrices'] {
   const furtherOf = ({ prices }: Pick<NewTicketType, 'prices'>) => prices.slice(1).filter(isForOne)
   const all = [...(state.inventories.get(event.eventId)?.ticketTypes.values() ?? [])].map(({ value }) =>
@@ -84,7 +84,7 @@ export function otherPrices(state: ReplicaState, event: Event): EventToPrice['ot
   return others.length > 0 ? others.slice(0, otherPricesAtMost) : undefined
 }
 
-/** With prices, each zone and each standing area gets a ticket. */
+/** If there are prices, each zone and each standing area gets a ticket type. */
 export function placesOf(
   state: ReplicaState,
   { plan, capacity, priceMinor, partPrices: parts = [], otherPrices: others = [] }: EventToPrice,
@@ -112,8 +112,8 @@ export function placesOf(
     const isFree = (candidate: { priceType: string }) =>
       [{ priceType }, ...further].every(had => had.priceType !== candidate.priceType)
     for (const other of there) {
-      // Two columns may mean one of the venue's price types, such as `OAP` and `Concession`. The one with its name gets
-      // it.
+      // Two columns, such as `OAP` and `Concession`, may map to the same price type. The column with the matching name
+      // wins.
       const listed = listedPriceType(state, other.name)
       const isOthers = there.some(
         candidate => candidate !== other && newPriceType(candidate.name).priceType === listed?.priceType,

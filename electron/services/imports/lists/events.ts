@@ -32,10 +32,10 @@ import {
 type EventToImport = ImportEntry<'events'>
 type StoredEvent = ReturnType<typeof keyspace.event.read>
 
-/** A show that comes back after a longer break is a new production. */
+/** A show that returns after a break longer than this is a new production. */
 const breakAtMostMs = 180 * 86_400_000
 
-/** Guests have relied on these. */
+/** The fields that customers have relied on. */
 const printed = ['name', 'start', 'end', 'doors', 'currency'] as const
 
 const sameDate = ({ name, start }: Pick<Event, 'name' | 'start'>) => `${Date.parse(start)} ${folded(name)}`
@@ -56,7 +56,7 @@ export async function eventShelf({
   }
   records.forEach(list)
 
-  /** Another system may use the same number, so the name or the start must fit too. */
+  /** Another system may use the same number, so the name or the start must also match. */
   const find = ({ oldId, location, eventId, ...entry }: EventToImport) =>
     (eventId ? records.find(({ value }) => value.eventId === eventId) : undefined) ??
     index
@@ -66,13 +66,13 @@ export async function eventShelf({
       .get(sameDate(entry))
       ?.find(({ value }) => value.brought?.importId !== importId || !location || value.location === location)
 
-  /** The compare that nobody has a place of it; undefined if somebody has. */
+  /** A comparison that checks that none of the event's places is taken; undefined if one already is. */
   const unsold = (event: Event) =>
     requireOnlyBlocks(connection, event).catch((error: unknown) =>
       isRefusal(error, 'STILL_CLAIMED') ? undefined : Promise.reject(error),
     )
 
-  /** The compares for a change; undefined if tickets are sold that it would make untrue. */
+  /** The comparisons that guard a change; undefined if the change would contradict tickets already sold. */
   async function guardsFor(had: Event, next: Event) {
     const isHarmless =
       printed.every(field => had[field] === next[field]) &&
@@ -191,7 +191,8 @@ export async function eventShelf({
             },
         importId,
       )
-      // Prices are keys of their own, so a draft that gets only those would not count as changed.
+      // Prices are stored under separate keys, so a draft that only gains prices would not otherwise be marked as
+      // changed.
       const value =
         said ?? (getsPrices ? changed(had, {}, importId, had.brought?.oldId ?? had.eventId) : undefined)
       if (!value && !costsOtherwise && !hasOtherPlaces(entry, here, had.plan) && !isDraft)

@@ -3,11 +3,11 @@ import type { ImportEntry } from '#shared/imports/entries'
 import type { User } from '../../../data/keyspace'
 import { areAlike, wordsOf } from '../../customers'
 
-/* How far the name in a row fits a customer's. */
+/* Helpers for matching the name in a row against a customer's name. */
 
 type CustomerToMatch = ImportEntry<'customers'>
 
-/** A row that has only an address is named by it. */
+/** A row with only an email address uses that address as its name. */
 export const isNameless = ({ name, email }: Pick<User, 'name' | 'email'>) =>
   name.toLowerCase() === email?.toLowerCase()
 export const isAlike = (one: CustomerToMatch, other: User) =>
@@ -16,7 +16,7 @@ export const isAlike = (one: CustomerToMatch, other: User) =>
   personKey(one.name) === personKey(other.name) ||
   areAlike(wordsOf(one.name), wordsOf(other.name))
 
-/** `Able, Bob (Dr)` is `Bob Able`, but `Bob Able (Jr)` is not. */
+/** `Able, Bob (Dr)` matches `Bob Able`, but `Bob Able (Jr)` does not. */
 export const unremarkedKey = (name: string) =>
   personKey(name.replace(/ ?\((?![js][nue]*r?\.?\)|junior|senior)[^)]*\)/i, ''))
 
@@ -27,7 +27,7 @@ export const sharesWord = (one: CustomerToMatch, other: User) =>
 export const fullWordsIn = (name: string) =>
   wordsOf(name).filter(word => word.length > 2 && !titles.has(word)).length
 
-/** Whether both have a first name or an initial beside the words that they share, and those begin differently. */
+/** Whether both names have a first name or initial in addition to their shared words, and those start differently. */
 export function hasOtherFirstName(one: CustomerToMatch, other: User): boolean {
   const [own = [], theirs = []] = [one, other].map(({ name }) =>
     wordsOf(name).filter(word => !titles.has(word)),

@@ -10,7 +10,7 @@ const usual = {
   concession: /\b(conc(ession)?s?|reduced|oaps?|pensioners?|unwaged|rentner|erm(assigt\w*)?)\b/,
 }
 
-/** A programme gives these a price type of their own. */
+/** A programme import gives these concessions their own price type. */
 const ofConcession = /\b(senior(s|en)?|over ?6\ds?|student(s|en)?)\b/i
 
 const afterHead = /(?<=\p{L}) ?(\+|&| (with|accompan\w+|escorting|incl?\w*\.?|plus|and|of|mit|und) ).*/iu
@@ -18,8 +18,8 @@ const afterHead = /(?<=\p{L}) ?(\+|&| (with|accompan\w+|escorting|incl?\w*\.?|pl
 const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 
 /**
- * The venue's price type that a file's name for a price has in it, also in the plural or in short. `Student concession`
- * is a student's.
+ * Finds the venue's price type mentioned in a file's price name, including plurals and abbreviations. `Student
+ * concession` matches the student type.
  */
 export function listedPriceType(state: ReplicaState, said: string) {
   const listed = singlePriceTypes(state)
@@ -39,14 +39,17 @@ export function listedPriceType(state: ReplicaState, said: string) {
 
 export const newPriceType = (said: string) => ({ priceType: slugOf(said) || 'other', name: said })
 
-/** The price type that the venue gives tickets away with, if it has one by a usual name. */
+/** The venue's price type for comps, if it has one with a recognised name. */
 const compType = (state: ReplicaState) => listedPriceType(state, 'comp complimentary freikarte ehrenkarte')
 
-/** Doors and exchanges go by the price type. Without one of that name, it is the usual one, or a comp if it cost nothing. */
+/**
+ * Doors and exchanges rely on the price type. If none matches the name, falls back to the default type, or to a comp if
+ * the ticket was free.
+ */
 export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   const usual = termsOf(state, {})
   const whole = listedPriceType(state, said)
-  // `Adult with child` is an adult's, and a ticket that cost money is no carer's.
+  // `Adult with child` is an adult ticket, and a paid ticket is never a carer ticket.
   const head = said.replace(afterHead, '').replace(freeWords, isFree ? '$&' : '')
   const named =
     folded(whole?.name ?? '') === folded(said) && (isFree || !namesFreePrice(said))
@@ -57,7 +60,10 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   return { priceType, priceName: name }
 }
 
-/** The price type that each name in these rows stands for, where that is called otherwise, or its performance lacks it. */
+/**
+ * Maps each price name in these rows to its price type, where the type has a different name or the performance does not
+ * offer it.
+ */
 export function takenAs(state: ReplicaState, { kind, entries }: ImportEntries): Record<string, string> {
   const pairs = new Map<string, string>()
   for (const { otherPrices: others = [] } of kind === 'events' ? entries : [])

@@ -38,16 +38,16 @@ const keptMs = 30_000
 
 export type Imports = Service<'imports', 'list' | 'bring' | 'takeBack' | 'all'>
 
-/** Lists that a venue brings from another system. The page or the command has read the file, and sends its entries. */
+/** Imports lists from a venue's other system. The page or the command has already parsed the file, and sends its entries. */
 export function createImports(parts: ListImportDependencies): Imports {
   const { connection, replica, auditLog, clock } = parts
-  /** What the last part worked with, kept for the next one. */
+  /** The state from the previous part of the file, reused for the next one. */
   let last: { importId: string; shelf: ListImporter<ImportEntry>; writer: ImportWriter } | undefined
 
   const stored = async () =>
     (await allUnder(connection, keyspace.listImport.prefix())).map(kv => keyspace.listImport.read(kv))
 
-  /** Runs `work` again while records change under it. */
+  /** Retries `work` if records change concurrently. */
   async function patiently<T>(what: string, work: () => Promise<T>): Promise<T> {
     for (let tries = 0; tries < editTries; tries++)
       try {
@@ -100,11 +100,11 @@ export function createImports(parts: ListImportDependencies): Imports {
           writeFirst,
         })
         const { fate, write } = taken
-        // After a transaction that failed, all entries are taken again, and those that were written are the same.
+        // After a failed transaction, all entries are processed again, and those already written come back as `same`.
         if (fate !== 'same' || fates[n] === undefined) fates[n] = fate
         if (taken.prices) priced.push({ n, prices: taken.prices })
         if (taken.refused) refused.push({ ...taken.refused, n })
-        // The proof needs all that the venue has left as they are.
+        // The import's verification needs every record that the venue kept unchanged.
         const isShown = fate === 'kept' || fate === 'came-in' || (isTrial && here.length < listedAtMost)
         if (isShown && taken.here) here.push({ n, entry: taken.here, after: taken.after })
         const { counts } = traitsOf(fate)
@@ -120,7 +120,7 @@ export function createImports(parts: ListImportDependencies): Imports {
     return verdicts
   }
 
-  /** A shelf can be large, so that of an import which was stopped is let go. */
+  /** A shelf can be large, so release it if its import is abandoned. */
   let forget = () => {}
   function keep(open: typeof last) {
     forget()

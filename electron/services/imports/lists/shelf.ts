@@ -13,80 +13,83 @@ export type ListImportDependencies = Uses<'connection' | 'replica' | 'auditLog' 
 
 export type ImportableRecord = { brought?: ImportOrigin | undefined } & Record<string, unknown>
 
-/** A record as the import has read or written it. A new one has revision 0. */
+/** A record as last read or written by the import. A new record has revision 0. */
 export interface ExistingRecord<Value extends ImportableRecord = ImportableRecord>
   extends Pick<KeyValue, 'key' | 'modRevision' | 'createRevision'> {
   value: Value
 }
 
-/** What one record's change needs in a transaction, beside the compare of the record itself. */
+/** The transaction parts for one record's change, apart from the comparison on the record itself. */
 export interface ImportWrite {
   held: ExistingRecord
   ops: Op[]
   guards?: Compare[]
   entries?: AuditLogEntry[]
-  /** Its key was just drawn, so nobody else can have written it. */
+  /** Its key was just generated, so no one else can have written it. */
   isFresh?: true
-  /** The rows that are in once it is written. */
+  /** The number of rows that this write imports. */
   rows?: { made: number; changed: number }
-  /** It gets a transaction of its own. */
+  /** The write gets its own transaction. */
   isLarge?: true
 }
 
 export interface EntryImportResult<Value extends ImportableRecord = ImportableRecord> {
   fate: ImportOutcome
   refused?: Omit<RefusedEntry, 'n'> | undefined
-  /** What the venue had before, if the entry differs from it. */
+  /** The venue's existing data, if the entry differs from it. */
   here?: ListEntry | undefined
-  /** What it has afterwards, if it may keep a part of that. */
+  /** The resulting data, if some of the existing data may be kept. */
   after?: ListEntry | undefined
-  /** The prices of its tickets, if the venue has set them. */
+  /** The prices of the entry's tickets, if they come from the venue. */
   prices?: number[] | undefined
-  /** The record that the entry is, for those shelves that others build on. */
+  /** The record for this entry, provided by shelves that others build on. */
   held?: ExistingRecord<Value>
-  /** Not called in a trial. */
+  /** Not called in an import preview. */
   write?(): ImportWrite | Promise<ImportWrite>
 }
 
-/** Where an entry stands in its import. */
+/** An entry's position within its import. */
 export interface ImportBatch {
-  /** The next entry belongs to the same record, which may wait for it. */
+  /** The next entry belongs to the same record, so the write may be deferred. */
   goesOn: boolean
-  /** The entries that have come with it. An order's stand together. */
+  /** The entries sent in the same batch. An order's entries are consecutive. */
   part: readonly ListEntry[]
   /** The performances that the file has tickets for. */
   eventIds: readonly string[]
-  /** Writes another record that the entry needs, unless this is a trial. */
+  /** Writes another record that the entry depends on, unless this is a preview. */
   writeFirst(taken: Pick<EntryImportResult, 'write'>): Promise<void>
 }
 
-/** What taking an import back needs of one kind of record. */
+/** The operations needed to undo an import for one kind of record. */
 export interface ImportedRecords<Value extends ImportableRecord = ImportableRecord> {
   records: readonly ExistingRecord<Value>[]
-  /** Gives the record these values again, or removes it without any. @returns or else why it stays */
+  /**
+   * Restores the record to `value`, or removes it if that is undefined. @returns the write, or the reason why the record
+   * must stay
+   */
   restore(held: ExistingRecord<Value>, value: Value | undefined): Promise<ImportWrite | WhyStays>
-  /** What else must be written, once all records are restored. */
+  /** Any further writes needed once all records are restored. */
   consequences?(): ImportWrite[] | Promise<ImportWrite[]>
   nameOf(held: ExistingRecord<Value>): string
-  /** How many rows an import's change of the record stands for, if not one. */
+  /** The number of rows behind an import's change to the record. Defaults to one. */
   rowsOf?(held: ExistingRecord<Value>): number
 }
 
 /** All records of one kind, read at the start of an import. */
 export interface ListImporter<Entry, Value extends ImportableRecord = ImportableRecord> extends ImportedRecords<Value> {
-  /** Decides what becomes of an entry. From then on the shelf is as if it had been written. */
+  /** Decides the fate of an entry. From then on, the shelf behaves as if the entry had been written. */
   take(entry: Entry, turn: ImportBatch): EntryImportResult<Value> | Promise<EntryImportResult<Value>>
-  /** After the last entry: what the file should have had of these performances, and lacks. */
+  /** Called after the last entry. Returns the entries for these performances that the file should have contained but does not. */
   unlisted?(eventIds: readonly string[]): Promise<Entry[]>
-  /** Whether it has refused entries. They may be sent again after the last one. */
+  /** Whether any entries were refused. They may be sent again after the last entry. */
   hasRefused?(): boolean
-  /** The highest number that an imported order has got. */
+  /** The highest number assigned to an imported order. */
   lastOrder?(): number
-  /** The records as an export has them. */
+  /** The records in export format. */
   entries(): Entry[] | Promise<Entry[]>
-  /** The keys of the other records that this one names. */
+  /** The keys of the other records that this one refers to. */
   needs?(value: Value): string[]
-  /** Opens the other kinds of record that its imports write, in the order in which they are taken back. */
+  /** Opens the other kinds of record that these imports write, in the order in which they are undone. */
   others?: (() => Promise<ImportedRecords>)[]
 }
 
@@ -116,7 +119,7 @@ export const newHeld = <Value extends ImportableRecord>(key: string, value: Valu
   createRevision: 0,
 })
 
-/** JSON with sorted names. */
+/** JSON with sorted keys. */
 function textOf(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   if (Array.isArray(value)) return `[${value.map(textOf)}]`
@@ -130,10 +133,10 @@ function textOf(value: unknown): string {
 const markOf = ({ brought: _, v: __, since: ___, ...fields }: ImportableRecord) =>
   hash('sha256', textOf(fields), 'base64url').slice(0, 16)
 
-/** Whether the venue has left a record as the last import left it. */
+/** Whether a record is unchanged since its last import. */
 export const isUntouched = (value: ImportableRecord): boolean => value.brought?.mark === markOf(value)
 
-/** Whether all that a record says came from files, so that a later file may replace it. */
+/** Whether all of a record's data came from imports, so that a later file may replace it. */
 export const isFromFiles = (value: ImportableRecord): boolean => value.brought?.isMade === true && isUntouched(value)
 
 export const made = <Value extends ImportableRecord>(
@@ -144,11 +147,14 @@ export const made = <Value extends ImportableRecord>(
   brought: { ...from, isMade: true, mark: markOf(value) },
 })
 
-/** Another state of a record, which counts as untouched if the record does. */
+/** A new state of a record, marked as untouched if the current state is. */
 export const markedAgain = <Value extends ImportableRecord>(value: Value, next: Value): Value =>
   isUntouched(value) ? { ...next, brought: { ...value.brought, mark: markOf(next) } } : next
 
-/** A record keeps the changes of only a few imports. For an earlier one it counts as changed since, and so stays. */
+/**
+ * A record keeps the history of only a few imports. Undoing an earlier import treats the record as changed since, and
+ * leaves it in place.
+ */
 function shortened(brought: ImportOrigin, left = 4): ImportOrigin {
   if (!brought.before) return brought
   if (left === 0) return { ...brought, mark: '', before: {} }
@@ -157,9 +163,9 @@ function shortened(brought: ImportOrigin, left = 4): ImportOrigin {
 }
 
 /**
- * A record with these fields, and a note of what they were.
- * @param oldId its number in the old system, if it has had none
- * @returns undefined if it has them already
+ * Applies these fields to a record, and stores their previous values.
+ * @param oldId its number in the old system, used if it has none yet
+ * @returns undefined if nothing changes
  */
 export function changed<Value extends ImportableRecord>(
   value: Value,
@@ -189,7 +195,7 @@ export function changed<Value extends ImportableRecord>(
   }
 }
 
-/** A record as it was before its last import; undefined if that made it. */
+/** A record as it was before its last import; undefined if that import created it. */
 export function unchangedFrom<Value extends ImportableRecord>(value: Value): Value | undefined {
   const before = value.brought?.before
   return (
@@ -201,13 +207,13 @@ export function unchangedFrom<Value extends ImportableRecord>(value: Value): Val
   )
 }
 
-/** A record as that import left it, before later ones changed it. */
+/** A record as the given import left it, before later imports changed it. */
 export function asLeftBy<Value extends ImportableRecord>(value: Value, importId: string): Value {
   const earlier = wasChangedAfter(value, importId) && unchangedFrom(value)
   return earlier ? asLeftBy(earlier, importId) : value
 }
 
-/** Whether that import has written a record, and a later one has changed it. */
+/** Whether the given import wrote a record that a later import then changed. */
 export function wasChangedAfter(value: ImportableRecord, importId: string): boolean {
   const earlier = value.brought?.before?.brought as ImportOrigin | null | undefined
   return earlier ? earlier.importId === importId || wasChangedAfter({ brought: earlier }, importId) : false

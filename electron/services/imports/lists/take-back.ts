@@ -17,23 +17,26 @@ import type { ImportWriter } from './writer'
 interface UndoImportRequest {
   importId: string
   isTrial: boolean
-  /** The imports of the same kind that were taken back before. */
+  /** The imports of the same kind that have already been undone. */
   earlier: readonly string[]
 }
 
-/** Removes what an import made, and undoes what it changed. After a transaction that failed, call the result again. */
+/**
+ * Removes the records that an import created, and reverts its changes. If a transaction fails, call the returned function
+ * again.
+ */
 export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest) {
   const isOwn = ({ value }: ExistingRecord) => value.brought?.importId === importId
   const isChangedLater = ({ value }: ExistingRecord) => wasChangedAfter(value, importId)
-  /** What an earlier import had to leave for this one's orders goes with them. */
+  /** Records that survived an earlier undo because this import's orders needed them are removed along with those orders. */
   const isLeftOver = ({ value }: ExistingRecord) =>
     earlier.includes(value.brought?.importId ?? '') && isFromFiles(value) && !value.brought?.before
-  /** The import's rows at the first try. */
+  /** The import's row count on the first attempt. */
   let brought: number | undefined
 
   /**
    * @param needed the keys of records that must not be removed
-   * @returns the records that stay
+   * @returns the records that remain
    */
   async function undo(
     kept: ImportedRecords,
@@ -45,7 +48,7 @@ export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest
         .filter(isChangedLater)
         .map(held => [held, isUntouched(held.value) ? 'later-import' : 'changed-here']),
     )
-    // A record may wait for a seat or an address that another one gives up.
+    // Restoring a record may have to wait until another one releases a seat or an address.
     for (let waiting = kept.records.filter(isOwn), tried = 0; waiting.length !== tried; ) {
       tried = waiting.length
       for (const held of waiting) {
@@ -102,7 +105,7 @@ export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest
         if (typeof write !== 'string') await writer.add(write)
       }
     }
-    // The rest can be taken back after the later import.
+    // The rest can be undone once the later import has been undone.
     await writer.flush({
       ...(!hasLater && { state: 'taken-back' }),
       stayed: sum([...left.keys()].map(held => rowsOf(held) || 1)),

@@ -43,7 +43,7 @@ export function venueTermsOf(state: ReplicaState): VenueTerms {
         sells.by === 'area' && sells.areaId === areaId ? own : [],
       )
     const quotas = agenciesAt(state, eventId)
-    // The largest comes first, and is the usual one for a ticket without a seat.
+    // The largest area comes first, and is the default for a ticket without a seat.
     const bySize = [...inventory.areas].sort(
       ([a, one], [b, other]) =>
         (other.area?.value.capacity ?? 0) - (one.area?.value.capacity ?? 0) || a.localeCompare(b),

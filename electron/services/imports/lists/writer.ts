@@ -6,19 +6,20 @@ import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../../data/keyspace'
 import type { ListImportContext, ImportWrite } from './shelf'
 
-/** A transaction carries 128 compares, and beside 122 of them 732 operations. */
+/** A transaction can hold 128 comparisons; with 122 of them, it can hold 732 operations. */
 const guardsAtMost = 120
 const opsAtMost = 600
 
-/** What an import's record says once a part of the file is in, or it is taken back. */
+/** The update to an import's record after a batch is imported or the import is undone. */
 type ImportCompletion = Partial<Pick<ImportRecord, 'state' | 'stayed' | 'lastOrder'>>
 
-/** A record changed after the shelf was read. Nothing of the last transaction was written. */
+/** A record changed after the shelf was read. Nothing in the last transaction was written. */
 export class Outdated extends Error {}
 
 /**
- * Joins writes into transactions. Each has its audit record and the import's own key, so an import may die anywhere.
- * Open it before the shelf is read: from then on, no other import of the kind can write unnoticed.
+ * Batches writes into transactions. Each includes its audit record and the import's own key, so an import can safely be
+ * interrupted at any point. Open the writer before reading the shelf, so that no other import of the same kind can write
+ * unnoticed.
  */
 export async function openWriter(
   { parts: { connection, auditLog, replica }, by }: ListImportContext,
@@ -33,12 +34,12 @@ export async function openWriter(
   let record: ImportRecord = opened.kvs[0] ? keyspace.listImport.edit(opened.kvs[0]) : first
   let waiting: ImportWrite[] = []
   let opsWaiting = 0
-  /** How many of them compare their own record. */
+  /** The number of pending writes that compare their own record. */
   let compares = 0
-  /** By their texts: many writes have the same guard. */
+  /** Keyed by text to deduplicate them, because many writes share a guard. */
   const guards = new Map<string, Compare>()
   const written = new Set<string>()
-  /** The transaction that is on its way. The till prepares the next one meanwhile. */
+  /** The transaction in flight. The till prepares the next one in the meantime. */
   let sent = Promise.resolve()
 
   async function send(writes: readonly ImportWrite[], compare: readonly Compare[], end: ImportCompletion): Promise<void> {
@@ -71,20 +72,20 @@ export async function openWriter(
     if (writes.some(write => write.isLarge)) await replica.reached(revision)
   }
 
-  /** Sends what waits, once the transaction before it is through. If that has failed, nothing more is sent. */
+  /** Sends the pending writes once the previous transaction has committed. If that one failed, nothing more is sent. */
   async function handOver(end: ImportCompletion = {}): Promise<void> {
     await sent
     const { state = record.state, stayed = record.stayed } = end
     const isEnded = record !== first && (state !== record.state || stayed !== record.stayed)
     if (waiting.length === 0 && !isEnded) return
     sent = send(waiting, [...guards.values()], end)
-    // Whoever waits for it next gets its failure.
+    // The next caller to await it gets the error.
     sent.catch(() => {})
     waiting = []
     compares = opsWaiting = 0
     guards.clear()
     written.clear()
-    // The message leaves only while the thread is free.
+    // Yield, because the request is only sent while the event loop is free.
     await nextTurn()
   }
 
@@ -100,7 +101,7 @@ export async function openWriter(
       const keys = ops.flatMap(op => ('key' in op ? op.key : []))
       const size = ops.length + (write.entries?.length ?? 0)
       const isFull = compares + guards.size + own.length >= guardsAtMost || opsWaiting + size > opsAtMost
-      // A transaction writes each key once, and compares before it writes.
+      // A transaction may write each key only once, and its comparisons run before its writes.
       if (isLarge || isFull || [...keys, ...own.map(guard => guard.key)].some(one => written.has(one)))
         await handOver()
       for (const one of keys) written.add(one)

@@ -1,16 +1,16 @@
 import type { Compare, Op } from '../../../cluster/etcd/model'
 import { prefixEnd } from '../../../data/keyspace'
 
-/** Writes that belong together, such as an order with its claims, and what must hold for them. */
+/** Writes that must commit together, such as an order and its claims, and their preconditions. */
 export interface Unit {
   guards: Compare[]
   ops: Op[]
 }
 
-/** What `packed` can nest into one transaction, and well below etcd's 1.5 MiB. */
+/** The most that `packed` can nest in one transaction, and well below etcd's 1.5 MiB limit. */
 const atMost = { guards: 96, ops: 2_900, characters: 400_000 }
 
-/** No key under `prefix` exists, or none from the key `from` on. */
+/** Asserts that no key exists under `prefix`, optionally starting at the key `from`. */
 export const noneUnder = (prefix: string, from = prefix): Compare => ({
   key: from,
   rangeEnd: prefixEnd(prefix),
@@ -20,8 +20,8 @@ export const noneUnder = (prefix: string, from = prefix): Compare => ({
 })
 
 /**
- * Joins whole units into what one transaction carries. Of the guards that end at the same key the first one counts,
- * and of the writes to one key the last.
+ * Groups whole units into transaction-sized batches. Among guards that end at the same key the first wins; among writes
+ * to the same key the last wins.
  */
 export function* batchesOf(units: Iterable<Unit>): Generator<Unit> {
   const guards = new Map<string, Compare>()

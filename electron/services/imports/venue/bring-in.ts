@@ -7,7 +7,7 @@ import { peopleUnits, requestUnits } from './people'
 import type { VenueImportRun } from './run'
 import type { Missing } from './survey'
 
-/** Writes what is missing. The events go on sale last. */
+/** Writes the missing data. Events go on sale last. */
 export async function bringIn(run: VenueImportRun, missing: Missing, hashesFully: boolean): Promise<void> {
   const { connection } = run
   const { importId, terms } = run.record
@@ -24,7 +24,7 @@ export async function bringIn(run: VenueImportRun, missing: Missing, hashesFully
   await finish(run, 'done')
 }
 
-/** Notes the end in the importer's audit trail, once, and then in the import's record. */
+/** Records the end of the import in the importer's audit trail (only once), then in the import record. */
 export async function finish(run: VenueImportRun, state: 'done' | 'taken-back'): Promise<void> {
   const { importId } = run.record
   await run.importer.auditLog.administer({

@@ -3,14 +3,17 @@ import { keyspace } from '../../../data/keyspace'
 import { uuidForm } from '../file/ids'
 import type { VenueImportRun } from './run'
 
-/** What an import holds at one revision. */
+/** The data that belongs to an import at one revision. */
 export interface Holdings {
   revision: number
-  /** The keys of one kind that it created, in their order. */
+  /** The keys of one kind that the import created, in order. */
   of(kind: { name: string }): KeyValue[]
-  /** The notifications that tills have given to its people by themselves, and the `told:` keys of its events. They go with it. */
+  /**
+   * The notifications that tills sent automatically to the imported users, and the `told:` keys of the imported events.
+   * They are removed with the import.
+   */
   messages: KeyValue[]
-  /** What others have changed in them or made from them, in sentences. */
+  /** Descriptions of later changes to the imported data, and of records that depend on it. */
   builtOn: string[]
 }
 
@@ -32,7 +35,7 @@ const {
 const kindOf = ({ key }: KeyValue) => key.slice(0, key.indexOf(':'))
 const isOf = (kv: KeyValue, ...kinds: { name: string }[]) => kinds.some(({ name }) => name === kindOf(kv))
 
-/** Reads the whole venue. Any key that names a person, an event or an order of the import is built on it. */
+/** Reads all the venue's data. Any key that refers to an imported person, event or order depends on the import. */
 export async function holdingsOf(run: VenueImportRun): Promise<Holdings> {
   const own = new Map<string, KeyValue[]>()
   const of: Holdings['of'] = ({ name }) => own.get(name) ?? []
@@ -42,7 +45,7 @@ export async function holdingsOf(run: VenueImportRun): Promise<Holdings> {
     revision = page.revision
     for (const kv of page.kvs.filter(kv => run.wroteAt(kv.createRevision))) {
       if (!own.get(kindOf(kv))?.push(kv)) own.set(kindOf(kv), [kv])
-      // Tills write these by themselves. A claim or a purchase changes only with its order.
+      // Tills write these automatically. A claim or a purchase only changes together with its order.
       if (!run.wroteAt(kv.modRevision) && !isOf(kv, sequences, notification, claim, purchase))
         builtOn.push(`${nameOf(kv)} has ${isOf(kv, user) ? 'signed in, or was changed' : 'changed'}.`)
     }
@@ -53,7 +56,7 @@ export async function holdingsOf(run: VenueImportRun): Promise<Holdings> {
   const uuids = new RegExp(uuidForm, 'g')
   for await (const { kvs } of run.connection.pages('', { revision }))
     for (const kv of kvs) {
-      // These only tell of another key, which is named itself.
+      // These only refer to another key, which is reported separately.
       const isSecondHand =
         isOf(kv, audit, step, purchase, outbox) || (isOf(kv, claim) && kv.value.includes('"orderId"'))
       if (isSecondHand || run.wroteAt(kv.createRevision)) continue

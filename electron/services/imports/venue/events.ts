@@ -9,7 +9,7 @@ import type { VenueImportTerms } from './terms'
 
 const halfDayMs = 12 * 3_600_000
 
-/** An event is a draft until its orders are in, so that no till sells a place of theirs. */
+/** An event stays a draft until its orders are imported, so that no till can sell their places. */
 export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
   const { eventId, oldId, name, description, location, type, date, offers } = from
   const event: Event = {
@@ -20,7 +20,7 @@ export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
     location,
     type,
     start: new Date(date.atMs).toISOString(),
-    // Nobody knows when it begins, so it is sold all day.
+    // The start time is unknown, so it stays on sale all day.
     ...(!date.hasTime && { salesUntil: new Date(date.atMs + halfDayMs).toISOString() }),
     venueId: terms.venueId,
     status: 'draft',
@@ -32,7 +32,7 @@ export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
   return { guards: [absent(key)], ops: [put(key, keyspace.event.encode(event)), ...parts] }
 }
 
-/** Each ticket type sells an area of its own, with standing places and one price. */
+/** Each ticket type gets its own standing area and a single price. */
 function offerOps(eventId: string, offer: ShopOffer, rank: number, { priceType, priceName }: VenueImportTerms): Op[] {
   const { type, name, total_quantity: capacity, price: priceMinor } = offer
   const area = keyspace.area.encode({ kind: 'general-admission', eventId, areaId: type, name, capacity })

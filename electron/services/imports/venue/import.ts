@@ -15,7 +15,7 @@ import { type Importer, openRun } from './run'
 import { type Missing, missingOf } from './survey'
 import { prepareVenue, termsOf } from './terms'
 
-/** A file, and all that does not add up in it or beside the venue. */
+/** A checked file, with its internal inconsistencies and its conflicts with the venue's data. */
 export interface ValidatedShop {
   read: number
   shop: ImportedShop
@@ -40,7 +40,7 @@ export function fingerprintOf(lines: readonly ShopFileLine[]): string {
   )
 }
 
-/** The stored import that `isIt` and was not taken back, and the id that a new one would get. */
+/** Returns the stored import that matches `isIt` and has not been undone, and the id that a new import would get. */
 export async function findImport(connection: Connection, isIt: (record: StoredImport) => boolean) {
   const all = await allUnder(connection, keyspace.importRun.prefix())
   const kv = all.find(
@@ -50,7 +50,8 @@ export async function findImport(connection: Connection, isIt: (record: StoredIm
 }
 
 /**
- * Compares TickETCD's data with the venue, and writes what is missing, unless it is a trial or something must be asked.
+ * Compares TickETCD's data with the venue's and writes the missing records, unless this is a preview or there are
+ * unanswered questions.
  * @throws ImportFailure
  */
 export async function importInto(
@@ -67,7 +68,7 @@ export async function importInto(
   const run = openRun(importer, kv ? { kv } : { fresh }, signal)
   const shop = readShop(lines, run.record.terms)
   const missing = await missingOf(shop, run)
-  // An import that has begun keeps its reading of the dates.
+  // Once an import has started, its date format cannot change.
   const asked = shop.questions.filter(({ id }) => !kv || id !== 'date-order')
   const checked: ValidatedShop = { read: lines.length, shop, questions: [...asked, ...missing.questions] }
   const isKnown = kv ? run.record.state === 'done' : isNothing(missing)

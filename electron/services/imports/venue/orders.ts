@@ -9,14 +9,14 @@ import type { ShopOffer, ShopSale } from '../file/shop'
 import { noneUnder, type Unit } from './batches'
 import type { VenueImportTerms } from './terms'
 
-/** One transaction carries an order of this size. A larger purchase becomes several orders. */
+/** The largest order that fits in one transaction. A larger purchase is split into several orders. */
 const orderAtMost = { tickets: 2_000, types: 90 }
 const dayMs = 86_400_000
 const seller = 'TickETCD'
 
 /**
- * The sales as orders of the import's own till, in the order of their dates. The same file and record always give the
- * same orders, so those that `ledger` counts are skipped.
+ * Converts the sales to orders of the import's own till, in date order. The same file and record always produce the same
+ * orders, so those already counted in `sequences` are skipped.
  */
 export function* orderUnits(
   sales: readonly ShopSale[],
@@ -39,7 +39,8 @@ function* pastSales(
   sales: readonly ShopSale[],
   { importId, startedAt, terms }: StoredImport,
 ): Generator<PastSale> {
-  // TickETCD's generator dates purchases in the future. They must be in no day to come, nor in today.
+  // TickETCD's generator produces future purchase dates. Backdate them so that they count towards neither today nor a
+  // later day.
   const nowMs = Date.parse(startedAt)
   const dated = sales.map(sale => {
     const saidMs = sale.purchase?.date.atMs ?? Math.min(sale.event.date.atMs, nowMs - dayMs)
@@ -60,14 +61,14 @@ function* pastSales(
         buyer: purchase?.buyer.username,
         currency: terms.currency,
         lines,
-        // The money went through no drawer, card terminal or account of this venue.
+        // The money did not pass through this venue's drawers, card terminals or accounts.
         paid: { method: 'other' },
         imported: purchase && { date: purchase.date.text, n: purchase.n },
       }
   }
 }
 
-/** Takes the next free slots. */
+/** Assigns the next available slots. */
 function* linesOf({ event, tickets }: ShopSale, taken: Map<ShopOffer, number>, terms: VenueImportTerms): Generator<TicketLine> {
   const eventStart = new Date(event.date.atMs).toISOString()
   for (const { offer, quantity } of tickets) {

@@ -4,10 +4,10 @@ import { hashPassword, hashQuickly } from '../../users'
 import type { ImportedShop, ShopUser } from '../file/shop'
 import type { Unit } from './batches'
 
-/** So many passwords get their full hash within a second. */
+/** This many passwords can be fully hashed within a second. */
 export const fullHashesAtMost = 100
 
-/** Everybody comes in as a customer. The hashes are made on all cores. */
+/** Every user is imported as a customer. Passwords are hashed on all cores. */
 export function peopleUnits(
   users: readonly ShopUser[],
   hashesFully: boolean,
@@ -47,8 +47,8 @@ function personUnit(
 }
 
 /**
- * Favourites keep their order by their times. In TickETCD a notification is `active` once it has been given; here,
- * while it waits. None is armed, so a limit that was reached before the import sends no mail.
+ * Timestamps preserve the order of favourites. In TickETCD a notification is `active` once it has been sent; here it is
+ * `active` while pending. None is armed, so a limit reached before the import triggers no email.
  */
 export function* requestUnits(
   { favourites, notifications }: Pick<ImportedShop, 'favourites' | 'notifications'>,

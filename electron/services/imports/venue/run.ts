@@ -15,20 +15,23 @@ export interface Importer {
   by: Actor
 }
 
-/** Writes for one import, one transaction after another. Each leaves a venue that passes the audit, so a run may die anywhere. */
+/**
+ * Runs one import's transactions in sequence. Each leaves the venue's data in a state that passes the audit, so a run can
+ * safely crash at any point.
+ */
 export interface VenueImportRun {
   readonly connection: Connection
-  /** Who imports, and the audit trail that says so. */
+  /** The user running the import, and the audit trail that records it. */
   readonly importer: Importer
   readonly record: StoredImport
   /** Whether this import wrote at that revision. */
   wroteAt(revision: number): boolean
-  /** @throws ImportFailure if a guard does not hold, or after Ctrl+C */
+  /** @throws ImportFailure if a guard fails, or after Ctrl+C */
   write(units: Iterable<Unit>): Promise<void>
   enter(state: StoredImport['state']): Promise<void>
 }
 
-/** @param kv the stored record; none for an import that has written nothing yet */
+/** @param kv the stored record, or undefined if the import has not written anything yet */
 export function openRun(
   importer: Importer,
   from: { kv: KeyValue } | { fresh: Omit<StoredImport, 'runId'> },
@@ -67,7 +70,7 @@ export function openRun(
     },
     wroteAt: revision => revisions.has(revision),
     async write(units) {
-      // The next batch is made while the cluster stores this one.
+      // The next batch is built while the cluster commits this one.
       const batches = batchesOf(units)
       for (let batch = batches.next(); !batch.done; )
         [, batch] = await Promise.all([

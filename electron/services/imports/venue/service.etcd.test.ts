@@ -13,7 +13,7 @@ const file = JSON.stringify({
 })
 const packedOf = (text: string) => deflateRawSync(text).toString('base64')
 
-it('tries, brings and takes back TickETCD’s data for the page', async () => {
+it('previews, imports and undoes TickETCD’s data for the page', async () => {
   await using foyer = await startFoyer(async () => {})
   const { imports } = foyer.staff
   const orders = async () => (await allUnder(foyer.keys, keyspace.order.prefix())).length

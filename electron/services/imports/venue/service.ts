@@ -12,10 +12,10 @@ import { findImport, importInto } from './import'
 import { openRun } from './run'
 import { takeBack } from './take-back'
 
-/** A page's file is small, so nobody needs to stop it. */
+/** Files imported through the UI are small, so the import never needs to be aborted. */
 const { signal } = new AbortController()
 
-/** TickETCD's data, for the page. */
+/** Imports TickETCD's data from the UI. */
 export function createShopImports(
   parts: Uses<'connection' | 'replica' | 'auditLog'>,
 ): Service<'imports', 'bringShop' | 'takeShopBack'> {
@@ -47,7 +47,7 @@ export function createShopImports(
   }
 }
 
-/** None for a file that cannot be read. */
+/** Returns no lines if the file is unreadable. */
 function linesIn(packed: string): ShopFileLine[] {
   try {
     return linesOf(inflateRawSync(Buffer.from(packed, 'base64'), { maxOutputLength: shopLimits.bytes }))

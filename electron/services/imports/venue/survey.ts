@@ -5,10 +5,10 @@ import { withoutAddress } from '../file/read-shop'
 import { askingInto, type ImportedShop, type ShopEvent, type ShopUser } from '../file/shop'
 import type { VenueImportRun } from './run'
 
-/** The part of a file that the venue does not have yet. `sales` has all that are the import's, written or not. */
+/** The part of a file that the venue does not have yet. `sales` includes all the import's sales, even those already written. */
 export type Missing = Omit<ImportedShop, 'lists' | 'unreadFields'>
 
-/** Compares a file with the venue. What another import or a till has made is never changed. */
+/** Compares a file with the venue's data. Records created by another import or by a till are never changed. */
 export async function missingOf(shop: ImportedShop, run: VenueImportRun): Promise<Missing> {
   const { connection } = run
   const questions: Missing['questions'] = []
@@ -39,7 +39,7 @@ export async function missingOf(shop: ImportedShop, run: VenueImportRun): Promis
     return false
   })
 
-  /** A wish that somebody has withdrawn since an earlier import does not come back. */
+  /** Do not recreate a request that has been withdrawn since an earlier import. */
   const isNewIn =
     (kind: { key(username: string, eventId: string): string }) =>
     ({ user: { username }, event }: { user: ShopUser; event: ShopEvent }) => {
@@ -58,7 +58,7 @@ export async function missingOf(shop: ImportedShop, run: VenueImportRun): Promis
   }
 }
 
-/** Staff and generated customers have an address without an `email:` key, so the users themselves are read. */
+/** Staff and generated customers have an address but no `email:` key, so read the user records instead. */
 async function peopleOf(connection: Connection) {
   const people = new Map<string, { createRevision: number; isGone: boolean }>()
   const addresses = new Set<string>()

@@ -25,8 +25,8 @@ const {
 } = keyspace
 
 /**
- * Removes what an import wrote, the last order first, so that an import can go on from wherever this stops.
- * @returns what was built on the import, in sentences. Nothing is removed unless there are none.
+ * Removes an import's data, last order first, so that the import can resume from wherever this stops.
+ * @returns descriptions of the changes that depend on the import. If there are any, nothing is removed.
  */
 export async function takeBack(run: VenueImportRun): Promise<string[]> {
   const holdings = await holdingsOf(run)
@@ -47,7 +47,7 @@ export async function takeBack(run: VenueImportRun): Promise<string[]> {
   return []
 }
 
-/** Ends the sale, unless a till has taken a place since the check. Every hold compares its ticket type's revision. */
+/** Closes sales, unless a till has claimed a place since the check. Every hold is conditional on its ticket type's revision. */
 function* closingUnits({ of, revision }: Holdings): Generator<Unit> {
   const types = new Map(of(event).map(kv => [event.read(kv).eventId, [] as KeyValue[]]))
   for (const kv of of(ticketType)) types.get(ticketType.read(kv).eventId)?.push(kv)
@@ -62,7 +62,7 @@ function* closingUnits({ of, revision }: Holdings): Generator<Unit> {
   }
 }
 
-/** Each order has one audit record, one number and one receipt, so the ledger goes back by one with each. */
+/** Each order has one audit record, one number and one receipt, so removing it decrements each sequence by one. */
 function* orderUnits({ of }: Holdings): Generator<Unit> {
   const orders = new Map(of(order).map(kv => [kv.key, kv]))
   const [books] = of(sequences)

@@ -14,9 +14,9 @@ import type { ImportedShop } from '../file/shop'
 
 export type VenueImportTerms = StoredImport['terms']
 
-/** What a till would show of the venue now. */
+/** Reads the venue's current state, as a till would see it. */
 export async function readVenueState(connection: Connection, log: Log): Promise<ReplicaState> {
-  // A replica would wait for ever for a cluster that does not answer.
+  // Fail early: a replica would wait for ever for an unreachable cluster.
   await connection.get('venue:')
   const replica = createReplica({ connection, log, now: systemClock.now })
   await replica.ready.finally(() => replica.close())
@@ -25,7 +25,10 @@ export async function readVenueState(connection: Connection, log: Log): Promise<
 
 const known = new WeakMap<ReplicaState, { revision: number; priceTypes: ListEntry[] }>()
 
-/** The venue's price types for one person. Finding them goes through all events, and an import asks for each ticket. */
+/**
+ * The venue's single-person price types. Cached, because finding them scans all events and an import needs them for every
+ * ticket.
+ */
 export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
   const last = known.get(state)
   if (last?.revision === state.revision) return last.priceTypes
@@ -34,7 +37,7 @@ export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
   return priceTypes
 }
 
-/** The venue's own clock, currency and first price type, unless the flags say otherwise. */
+/** The venue's time zone, currency and first price type, unless overridden by flags. */
 export function termsOf(state: ReplicaState, given: Partial<Locale>): VenueImportTerms {
   const venue = venueOf(state)
   const usual = singlePriceTypes(state).find(({ fromCount }) => !fromCount)
@@ -48,7 +51,10 @@ export function termsOf(state: ReplicaState, given: Partial<Locale>): VenueImpor
   }
 }
 
-/** Gives a cluster without a venue one, and adds the file's static lists to the venue's. Taking back leaves both. */
+/**
+ * Creates a venue if the cluster has none, and adds the file's static lists to the venue's. Undoing the import reverts
+ * neither.
+ */
 export async function prepareVenue(
   connection: Connection,
   state: ReplicaState,

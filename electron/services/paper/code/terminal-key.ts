@@ -17,8 +17,8 @@ export interface TerminalKey {
    */
   list(): Promise<void>
   /**
-   * Draws another key, for an admin who is signed in at this terminal. A stolen computer gets none by itself, however
-   * often it is started or its key file thrown away.
+   * Generates a new key for an admin signed in at this terminal. A stolen computer never gets one automatically, even if
+   * it is restarted or its key file is deleted.
    * @throws Refusal `EDITED_MEANWHILE`
    */
   renew(by: Pick<SessionUser, 'username'>, step: { operationId: string }): Promise<void>
@@ -30,8 +30,8 @@ interface TerminalKeyOptions extends TerminalParts {
 }
 
 /**
- * This terminal's key. At its first start the terminal draws a key pair; its permanent record lists the public key,
- * after those of earlier key files, so that what they signed stays good at the door.
+ * Opens this terminal's key, generating a key pair on first start. The terminal's permanent record lists the public key
+ * after those of earlier key files, so that tickets signed with older keys stay valid at the door.
  */
 export async function openTerminalKey(options: TerminalKeyOptions): Promise<TerminalKey> {
   const { replica, terminalId, clock, ticketKey } = options
@@ -43,7 +43,7 @@ export async function openTerminalKey(options: TerminalKeyOptions): Promise<Term
         throw new Refusal('TICKET_KEY_REVOKED', {})
       return signer
     },
-    // A key that follows a revoked key is not listed.
+    // A key that replaces a revoked key is not listed automatically.
     async list() {
       await editTill(options, { username: terminalId }, { terminalId }, till =>
         isListed(till, signer.publicKey) || isRevoked(till, signer.publicKey)

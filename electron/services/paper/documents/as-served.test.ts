@@ -17,7 +17,7 @@ it('names the person who took the money on a receipt', () => {
   expect(asServed(state, paidIn('sale')).sellerName).toBe('Aoife Sexton')
 })
 
-it('keeps the seller when somebody else takes more money later, but not after a deposit', () => {
+it('keeps the seller when someone else takes a further payment, unless the first was a deposit', () => {
   const [sale, later] = [paidIn('sale'), paidIn('collected')]
   const then = (first: Order['payments']) =>
     asServed(state, { ...sale, payments: [...first, ...later.payments] })

@@ -2,8 +2,8 @@ import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../../../data/replica'
 
 /**
- * The order with the person who took the payment that dates its receipt as its seller: the one that settled it, or else its last
- * deposit. A reservation may be made by one and paid to another.
+ * Returns the order with its seller set to the person who took the payment that dates the receipt: the settling payment,
+ * or else the last deposit. One cashier may make a reservation and another take the payment.
  */
 export function asServed({ staff }: Pick<ReplicaState, 'staff'>, order: Order): Order {
   const paid = order.payments.filter(({ receipt }) => receipt)

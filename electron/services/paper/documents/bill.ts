@@ -15,7 +15,7 @@ import { whereabouts } from './places'
 import { issuerOf, type DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** A line with a sum at its end. */
+/** A labelled amount. */
 export interface TotalLine {
   name: string
   amount: string
@@ -25,7 +25,7 @@ export interface TotalLine {
 export interface BillItem {
   quantity: number
   name: string
-  /** Where and when. */
+  /** The location and time. */
   detail: string
   each: string
   amount: string
@@ -34,39 +34,39 @@ export interface BillItem {
 /** The text of a receipt or an invoice. */
 export interface BillDocument {
   venue: DocumentVenue
-  /** The venue's tax number and bank account, a line each. */
+  /** The venue's tax number and bank account, one per line. */
   issuer: string[]
   title: string
   number: string
   /** The word that marks a copy. */
   copy?: string
   facts: { label: string; value: string }[]
-  /** Who it is made out to, a line each. */
+  /** The lines of the billing name and address. */
   billTo: string[]
-  /** What the items are, as the head of their column. */
+  /** The heading of the items column. */
   itemsName: string
   items: BillItem[]
-  /** Tickets, discounts and fees; none where the total is the tickets alone. */
+  /** Subtotals for tickets, discounts and fees. Empty if the total consists only of tickets. */
   sums: TotalLine[]
   total: TotalLine
   /** The taxes included in the total. */
   taxes: TotalLine[]
-  /** How it was paid, given back, or is still to be paid. */
+  /** Payments, refunds and the amount still due. */
   settlement: TotalLine[]
-  /** What the signing device made of each receipt. */
+  /** The signing device's output for each receipt. */
   signatures?: DocumentLine[]
-  /** What stands under a line for the customer's signature. */
+  /** The caption under the customer's signature line. */
   toSign?: string
   /** The application and its version. */
   madeWith?: string | undefined
   closing: string
-  /** The order's number, for a scanner. */
+  /** The order number, for scanning. */
   code: string
 }
 
 /**
- * The receipt of an order, as it stands.
- * @param isMoved a performance has another start than when it was sold
+ * The receipt for an order in its current state.
+ * @param isMoved whether a performance's start has changed since the sale
  */
 export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false): BillDocument {
   const { text, stateWords, shortDate, timeOfDay } = wordingOf(venue)
@@ -101,10 +101,10 @@ export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false
     number: deposit?.receipt ?? (receiptNumbers(order) || order.number),
     facts: [
       { label: text.order, value: order.number },
-      // A file may have had only the day of the sale.
+      // An imported file may have contained only the date of the sale, without a time.
       { label: text.date, value: isImported && at === order.startedAt ? shortDate(at) : when(at) },
       { label: text.servedBy, value: order.sellerName },
-      // The paper has room for four, and a receipt's number names its till too.
+      // There is only room for four facts, and the receipt number already identifies the till.
       ...(changedAt
         ? [{ label: text.lastChange, value: when(changedAt) }]
         : till === tillElsewhere
@@ -117,7 +117,7 @@ export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false
   }
 }
 
-/** Tickets that a paper names without adding them to its total. */
+/** Tickets that a document lists but does not include in its total. */
 export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, venue: DocumentVenue): BillItem[] =>
   itemsOf({ ...order, lines, refunds: [] }, venue).map(item => ({
     ...item,
@@ -125,7 +125,7 @@ export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string,
     amount: '–',
   }))
 
-/** The venue's own note may wish a good show too, so an order does not get it once it has ended or its show is over. */
+/** The venue's own note may also say "enjoy the show", so omit it once the order has ended or its performance is over. */
 function thanksFor(order: Order, venue: DocumentVenue, changedAt?: string): string {
   const { text } = wordingOf(venue)
   if (order.lines.length === 0) return venue.note ?? text.plainThanks
@@ -135,7 +135,7 @@ function thanksFor(order: Order, venue: DocumentVenue, changedAt?: string): stri
   return isToCome ? (venue.note ?? text.thanks) : text.plainThanks
 }
 
-/** The invoice of an order; undefined when it has none. */
+/** An order's invoice, or undefined if it has none. */
 export function invoicePaper(order: Order, venue: DocumentVenue): BillDocument | undefined {
   const { text, longDate, shortDate, countryName } = wordingOf(venue)
   const { invoice } = order
@@ -215,7 +215,7 @@ function itemsOf(order: Order, venue: DocumentVenue): BillItem[] {
   // An invoice stays as it was issued.
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
-  // A season ticket is one item while it has all its dates, unless each date must name its tax.
+  // A season ticket is a single item as long as it has all its dates, unless tax must be shown per date.
   const whole = [...kept].filter(
     line => !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates,
   )
@@ -280,7 +280,7 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: Docu
   })
 }
 
-/** So many fit into an item's detail. */
+/** This many dates fit in an item's detail line. */
 const daysNamed = 8
 
 function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: DocumentVenue): BillItem[] {
@@ -301,13 +301,13 @@ function goodsItemsOf({ goods = [], currency, invoice }: Order, venue: DocumentV
   }))
 }
 
-/** Payments with change, refunds, and what is still to be paid. */
+/** Payments and change, refunds, and the amount still due. */
 function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
   const { payments, refunds, currency } = order
   const { text, methodWords, formatMoney } = wordingOf(venue)
   const money = (minor: number) => formatMoney(minor, currency)
   const taken = payments.filter(payment => payment.status !== 'declined' && payment.status !== 'pending')
-  // A deposit shows what was kept, not the notes that were handed over for it.
+  // A deposit shows the amount kept, not the cash tendered.
   const changeOf = (visit: Payment[]) =>
     visit
       .filter(({ isDeposit }) => !isDeposit)
@@ -315,7 +315,7 @@ function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
   const visits = [...new Set(taken.map(({ receipt }) => receipt))].map(number =>
     taken.filter(({ receipt }) => receipt === number),
   )
-  /** A refund that the guest has left to the venue moves no money, so its sum stands outside the column. */
+  /** A refund that the customer has donated to the venue moves no money, so its amount is shown outside the amount column. */
   const refunded = (method: Payment['method'], isDue: boolean, minor: number, receipt?: string): TotalLine => {
     const isLeft = method === 'donation'
     const name = isLeft
@@ -351,7 +351,7 @@ function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
   ]
 }
 
-/** A gift card's code is money, so print only enough of it to tell two cards apart. */
+/** A gift card's code is as good as cash, so print only enough of it to tell two cards apart. */
 const tailOf = (code: string) => code.slice(-4)
 
 function paymentName({ method, cardLastFour, reference }: Payment, venue: DocumentVenue): string {
@@ -361,9 +361,9 @@ function paymentName({ method, cardLastFour, reference }: Payment, venue: Docume
   return tail ? `${methodWords[method]} ···· ${tail}` : methodWords[method]
 }
 
-/** Receipts of the money that was taken, each once. */
+/** The receipt numbers of the payments, without duplicates. */
 function receiptNumbers({ payments, refunds, exchanges = [] }: Order): string {
-  // An exchange for less changes the total, so its receipt heads the paper too.
+  // An exchange for cheaper tickets changes the total, so its receipt number goes in the heading too.
   const lowering = refunds.filter(refund => exchanges.some(({ operationId }) => operationId === refund.operationId))
   return [...new Set([...payments, ...lowering].flatMap(({ receipt }) => (receipt ? [receipt] : [])))].join(
     ', ',

@@ -5,13 +5,13 @@ import { type Signatures, zSignature } from './signatures'
 import { issuerOf, type DocumentVenue, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** A paper of the drawer under the venue's name. */
+/** A cash drawer document headed with the venue's name. */
 export interface HeadedDocument extends DrawerDocument {
   venue: DocumentVenue
   issuer: string[]
   /** The word that marks a copy. */
   copy?: string
-  /** It takes more pages instead of smaller letters. */
+  /** Use more pages rather than smaller type. */
   keepsSize?: boolean
 }
 

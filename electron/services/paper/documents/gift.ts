@@ -8,16 +8,16 @@ import { wordingOf } from './wording'
 export interface GiftCardDocument {
   venue: DocumentVenue
   title: string
-  /** It stands in the largest letters. */
+  /** Printed in the largest type. */
   amount: string
-  /** What pays with it, for a scanner and for typing. */
+  /** The redemption code, for scanning or typing. */
   code: string
   orderNumber: string
   issued: string
   note: string
 }
 
-/** Where in `order.goods` the gift cards stand that are paid and kept, and that the till must print. */
+/** The indexes in `order.goods` of the paid, unreturned gift cards that the till must print. */
 export function giftsOf(order: Order): number[] {
   const kept = hasValidTickets(order) ? keptGoods(order) : []
   return (order.goods ?? []).flatMap((line, n) =>
@@ -25,7 +25,7 @@ export function giftsOf(order: Order): number[] {
   )
 }
 
-/** The cards that were made for some of the order's refunds. Their positions count down from -1, by refund. */
+/** The gift cards issued for some of the order's refunds. Their positions count down from -1, following the refund's index. */
 export const creditsOf = (order: Order, among = order.refunds): number[] =>
   among.flatMap(refund => (refund.newGiftMinor ? [-1 - order.refunds.indexOf(refund)] : []))
 

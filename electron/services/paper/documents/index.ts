@@ -29,20 +29,20 @@ import { type TicketDocument, testTicketPaper, ticketPaper } from './ticket'
 import { locationsOf, type DocumentVenue, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** An order's papers, as this terminal makes them. */
+/** Produces an order's documents at this terminal. */
 export interface Documents extends Service<'paper', 'sheets'> {
-  /** The tickets of an order that are asked for. @throws Refusal `NOT_ITS_TICKETS`, `ORDER_IS` unless it is sold */
+  /** The requested tickets of an order. @throws Refusal `NOT_ITS_TICKETS`, or `ORDER_IS` if the order is not sold */
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
   /** The order's tickets, each with the text of its QR code. @throws Refusal as `ticketsOf` */
   codedTickets(order: Order): (TicketLine & { code: string })[]
-  /** One piece of a job. Nothing if the ticket has since been given back or reissued. */
+  /** One piece of a job, or undefined if the ticket has since been returned or reissued. */
   piece(job: StoredJob, piece: number, order: Order): Promise<Printable | undefined>
-  /** A guest's reservation, in their language, with the code that collects it. */
+  /** A reservation slip in the customer's language, with its collection code. */
   reservation(order: Order, code: string): Printable
-  /** For each order a header slip and its tickets, three on an A4 page. @throws Refusal as `ticketsOf` */
+  /** A header slip and the tickets for each order, three to an A4 page. @throws Refusal as `ticketsOf` */
   envelopesPdf(orders: readonly Order[]): Promise<Buffer>
   testPage(): Printable
-  /** A ticket that admits nobody. */
+  /** A ticket that is not valid for entry. */
   testTicket(now: string): TicketDocument
   /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
   pdf(what: {
@@ -63,17 +63,17 @@ export function documentsOf(options: {
   signer(): Signer
   /** Whether the order's receipt has to be marked as a copy. */
   isCopy(order: Order, refund: OfRefund | undefined): boolean
-  /** Notes that the original of the order's receipt leaves the till as a document. */
+  /** Records that the till has issued the original of the order's receipt as a document. */
   handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
   const { connection, replica, auditLog, signing, signer, isCopy, handOut } = options
-  /** The venue issues an order's papers. Only a ticket is headed by its event's venue. */
+  /** An order's documents are issued by this venue. Only tickets are headed with the event's own venue. */
   const issuingVenueOf = (order: Order): DocumentVenue => {
     const venue = paperVenue(replica.state)
     const isReservation = order.status === 'reserved' && !order.invoice
     return isReservation ? { ...venue, locations: locationsOf(replica.state, order.lines) } : venue
   }
-  /** Tickets and gift cards are in the guest's language. */
+  /** Tickets and gift cards are in the customer's language. */
   const forGuest = (order: Order, venue: DocumentVenue): DocumentVenue => ({
     ...venue,
     language: knownLanguage(order.language) ?? languageFor('tickets', venue.languages),
@@ -96,7 +96,7 @@ export function documentsOf(options: {
       madeWith: auditLog.version && wordingOf(venue).text.version(auditLog.version),
     }
   }
-  /** If the disk cannot note that the original is out, the customer gets a copy. */
+  /** If issuing the original cannot be recorded on disk, the customer gets a copy. */
   const receiptToHandOut = async (order: Order, refund?: OfRefund) =>
     receiptOf(
       order,
@@ -135,7 +135,7 @@ export function documentsOf(options: {
   }
   const buyerOf = async (order: Order) =>
     (await options.orders.partiesAt(order.lines[0]?.eventId ?? '', [order.orderId]))[0]?.name
-  /** A season card names its subscriber, and a receipt its donor. */
+  /** A season card shows the subscriber's name, and a receipt the donor's. */
   const withName = async (order: Order): Promise<Order> =>
     order.buyer &&
     (hasDonation(order) || leftAsDonationMinor(order) > 0 || order.lines.some(line => line.season?.card))

@@ -3,7 +3,7 @@ import type { TicketLine } from '#shared/orders/order'
 import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** Where the places of some tickets are: `Stalls, row F: 9, 10 · row G: 1`, or the name of a standing area. */
+/** Formats the places of some tickets: `Stalls, row F: 9, 10 · row G: 1`, or the name of a standing area. */
 export function whereabouts(
   lines: readonly Pick<TicketLine, 'areaName' | 'placeLabel'>[],
   venue: DocumentVenue,

@@ -11,9 +11,9 @@ import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
 /**
- * The receipt of money that went back: for which seats, how much, with what tax, and a line to sign.
- * @param receipt its number; by default the order's last
- * @returns undefined if nothing was paid back
+ * A refund receipt, with the seats, amount, tax and a signature line.
+ * @param receipt the receipt number; defaults to the order's last
+ * @returns undefined if nothing was refunded
  */
 export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string): BillDocument | undefined {
   const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
@@ -52,7 +52,7 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
   const backMinor = amountOf(refunds)
   const paysFeesBack = flows.some(({ kind, worth }) => kind === 'refund' && worth.feeMinor < 0)
   const fees = paysFeesBack ? feesByName(feesOf({ lines, fees: order.fees })) : []
-  // A card's part is confirmed later, and has a receipt of its own. The step's first receipt names the tax.
+  // The card portion is confirmed later and has its own receipt. The tax appears on the step's first receipt.
   const elsewhereMinor = amountOf(refunds.filter(refund => refund.receipt !== last.receipt))
   const due = refunds.filter(({ status }) => status === 'due')
   const isFirst = given.find(isOfSteps)?.receipt === last.receipt
@@ -87,7 +87,7 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
     sums: [
       ...fees.map(fee => ({ name: named(fee.name), amount: money(fee.amountMinor) })),
       ...deductions.flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
-      // The tax is that of the tickets. A donation bears none.
+      // The tax applies only to the tickets. Donations are not taxed.
       ...(isDonated ? [{ name: text.refundTotal, amount }, ...included] : []),
     ],
     total: { name: isDonated ? text.leftAsDonation : text.refundTotal, amount },

@@ -9,8 +9,9 @@ import type { TicketDocument } from './ticket'
 import { wordingOf } from './wording'
 
 /**
- * The paper of a season ticket's date. A single ticket names its package. A card shows the usual seat, and each date with any other seat.
- * @param paperOf gives the paper of any of the order's tickets
+ * The printed ticket for one date of a season ticket. A single ticket shows its package. A season card shows the usual
+ * seat and lists each date, with its seat if that differs.
+ * @param paperOf returns the printed ticket for any of the order's lines
  */
 export function seasonPaper(
   order: Order,

@@ -26,7 +26,7 @@ export async function receiptSignatures(signing: Signatures, order: Order, venue
 export const zSignature = (signing: Signatures, { terminalId, z }: Closing, venue: DocumentVenue) =>
   linesOf(signing.signatureOf(terminalId, signedName('Z', z)), venue)
 
-/** A paper is printed even if its signature is missing, and says why. */
+/** A document is printed even if its signature is missing, and shows the reason. */
 async function linesOf(reading: Promise<Signature | undefined>, venue: DocumentVenue): Promise<DocumentLine[]> {
   const { text, shortDate, exactTime } = wordingOf(venue)
   const words = text.signature

@@ -18,40 +18,40 @@ export interface TicketDocument {
   /** The line above the event's name; may be empty. */
   byline: string
   date: string
-  /** Date and time in few letters, for the stub. */
+  /** Abbreviated date and time, for the stub. */
   shortDate: string
   time: string
-  /** When the doors open, where the event says so. */
+  /** When the doors open, if the event specifies it. */
   doors: string | undefined
-  /** The hall or other place; empty where the event is gone. */
+  /** The hall or other location; empty if the event no longer exists. */
   location: string
-  /** Street and town of a place away from the venue; else empty. */
+  /** The street and town of an off-site location; otherwise empty. */
   awayAddress: string
   areaName: string
   /** Printed in large letters. Without a seat, the area is printed large instead. */
   seat: { row: string; seat: string } | undefined
-  /** A place that is neither a row's seat nor just the area: in large letters, too. */
+  /** A place that is neither a seat in a row nor just the area. Also printed in large type. */
   placeLabel: string
-  /** The door that leads to the place. */
+  /** The door to use for this place. */
   door?: string | undefined
-  /** Says that the view is restricted, and why. */
+  /** A restricted-view warning, with the reason. */
   warning?: string | undefined
   ticketName: string
   priceName: string
   price: string
   orderNumber: string
-  /** For a season card: a line for each of its dates. `time` then says how many they are. */
+  /** For a season card, one line per date. `time` then holds the number of dates. */
   dates?: string[]
-  /** 1 for the first paper. Above that the paper says that it is a reprint. */
+  /** 1 for the original. Higher issues are marked as reprints. */
   issue: number
-  /** What the QR code says, signed. A blank ticket's is empty, and is not drawn. */
+  /** The signed content of the QR code. Empty for a manual ticket, which has no QR code. */
   code: string
 }
 
-/** The event as it is now; nothing where it is gone. */
+/** The event's current details; empty if it no longer exists. */
 type EventFacts = Partial<Pick<Event, EventField>>
 
-/** How each field of an event comes onto its tickets. A function gives the field's words in the byline. */
+/** How each event field appears on tickets. A function returns the field's text for the byline. */
 const onTicket: Record<
   EventField,
   'own-place' | 'not-printed' | ((event: EventFacts) => string | undefined)
@@ -69,7 +69,7 @@ const onTicket: Record<
   currency: 'own-place',
 }
 
-/** What a ticket says of its event's place. Away from the venue, the venue's street would mislead the guest. */
+/** The location shown on a ticket. For an off-site event, the venue's address would mislead the customer. */
 export function locatedAt(
   place: EventPlace | undefined,
   venue: DocumentVenue,
@@ -101,7 +101,7 @@ export function ticketPaper(
 ): TicketDocument {
   const { text, formatMoney, named, longDate, shortDate, timeOfDay } = wordingOf(venue)
   const { eventId, issue = 1 } = line
-  // A moved ticket keeps its code until it is reissued: the code of its new seat may be on another guest's paper.
+  // A moved ticket keeps its code until it is reissued, because the new seat's code may be on another customer's ticket.
   const { areaId, slot } = seatOnPaper(order, line) ?? line
   const { name = line.eventName, start = line.eventStart, end = start } = event
   const days = [
@@ -168,6 +168,6 @@ export function footOf({ venue, dates }: TicketDocument): string {
   return venue.note ?? (dates ? text.admitsEachDate : text.admitsOne)
 }
 
-/** A season card's seat and its warning, in one line. */
+/** A season card's seat and its warning, on one line. */
 export const usualPlaceOf = (paper: TicketDocument): string =>
   [whereabouts([paper], paper.venue), paper.warning].filter(Boolean).join(' · ')

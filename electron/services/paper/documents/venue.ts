@@ -4,29 +4,29 @@ import { allEnglish, languageFor, type VenueLanguages } from '#shared/base/venue
 import { catalogues } from '#shared/languages/all'
 import { placeIn, type ReplicaState, settingOf, venueOf } from '../../../data/replica'
 
-/** The venue's details, printed on every paper. */
+/** The venue's details, printed on every document. */
 export interface DocumentVenue {
   name: string
   /** Street and town, if set. */
   address?: string | undefined
   taxNumber?: string | undefined
   bankAccount?: string | undefined
-  /** The IANA zone of printed times. */
+  /** The IANA time zone for printed times. */
   timeZone: string
-  /** The language of this paper: that of the venue's books, or on a ticket the guest's. */
+  /** The document's language: the venue's bookkeeping language, or the customer's for a ticket. */
   language: Language
   languages: VenueLanguages
-  /** The colour of the venue, such as `#1f4fd6`. */
+  /** The venue's accent colour, such as `#1f4fd6`. */
   accent: string
-  /** A sentence at the foot of every paper. */
+  /** A footer for every document. */
   note?: string | undefined
-  /** In a training: the words that mark every paper as not valid. */
+  /** In training mode, the text that marks every document as not valid. */
   mark?: string | undefined
-  /** On a reservation's paper, which stands in for its tickets: where each event is, by its id. */
+  /** Each event's location by event id, for a reservation slip, which takes the place of the tickets. */
   locations?: ReadonlyMap<string, string>
 }
 
-/** The venue's tax number and bank account, a line each. */
+/** The venue's tax number and bank account, one per line. */
 export function issuerOf({ language, taxNumber, bankAccount }: DocumentVenue): string[] {
   const text = catalogues[language].paperText
   return [taxNumber && text.taxNumber(taxNumber), bankAccount && text.bankAccount(bankAccount)].flatMap(
@@ -36,7 +36,7 @@ export function issuerOf({ language, taxNumber, bankAccount }: DocumentVenue): s
 
 const defaultAccent = '#1f4fd6'
 
-/** The venue of an event, or the one this cluster sells for, as its papers show it. */
+/** The printed details of an event's venue, or of the venue that this cluster sells for. */
 export function paperVenue(state: ReplicaState, venueId?: string): DocumentVenue {
   const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
@@ -57,7 +57,7 @@ export function paperVenue(state: ReplicaState, venueId?: string): DocumentVenue
   }
 }
 
-/** Where these tickets' events are. The head of the paper has the venue's own address. */
+/** The locations of these tickets' events. The document's header has the venue's own address. */
 export function locationsOf(state: ReplicaState, lines: readonly { eventId: string }[]): Map<string, string> {
   const locations = new Map<string, string>()
   for (const eventId of new Set(lines.map(line => line.eventId))) {
@@ -68,7 +68,7 @@ export function locationsOf(state: ReplicaState, lines: readonly { eventId: stri
   return locations
 }
 
-/** The lines under the venue's name on a letter. */
+/** The lines under the venue's name on a letterhead. */
 export function letterheadOf(state: ReplicaState): string[] {
   const venue = paperVenue(state)
   return [...(venue.address ? [venue.address] : []), ...issuerOf(venue)]

@@ -2,7 +2,7 @@ import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
 import type { DocumentVenue } from './venue'
 
-/** The words and formats of a paper, in its language. Dates are on the venue's clock. */
+/** The text and formats for a document, in its language. Dates are in the venue's time zone. */
 export function wordingOf({ language, languages, timeZone }: DocumentVenue) {
   const { paperText: text, format, methodWords, stateWords } = catalogues[language]
   const ofVenue = catalogues[languageFor('books', languages)].paperText
@@ -14,7 +14,7 @@ export function wordingOf({ language, languages, timeZone }: DocumentVenue) {
     stateWords,
     formatMoney: format.formatMoney,
     named: namesIn(language, languages.names),
-    /** A foreign ticket has the venue's word too, for the staff at the door: `Reihe / Row`. */
+    /** A foreign-language ticket also has the label in the venue's language, for door staff: `Reihe / Row`. */
     forDoor: (label: 'row' | 'seat' | 'door' | 'entry' | 'date') =>
       [...new Set([text[label], ofVenue[label]])].join(' / '),
     /** `Friday 20 November 2026` */

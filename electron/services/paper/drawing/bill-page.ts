@@ -8,12 +8,12 @@ export const billPage = { width: 595.28, height: 841.89 }
 const left = 56
 const width = billPage.width - 2 * left
 const right = left + width
-/** Below this a page is full. */
+/** The lower limit of a page's content. */
 const bottom = 760
 const sums = { x: left + width * 0.5, width: width * 0.5 }
 const label = { size: 8, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-/** Draws a receipt or an invoice, on as many pages as it takes; `nextPage` gives a pen for each. */
+/** Draws a receipt or an invoice on as many pages as needed. `nextPage` returns a pen for each. */
 export function drawBill(nextPage: () => Pen, paper: BillDocument): void {
   const begin = (n: number) => {
     const pen = nextPage()
@@ -25,7 +25,7 @@ export function drawBill(nextPage: () => Pen, paper: BillDocument): void {
   let page = 1
   let pen = begin(page)
   let y = drawHead(pen, paper)
-  /** Room for a block of this height, on this page or the next. */
+  /** Ensures room for a block of this height, starting a new page if necessary. */
   const room = (height: number) => {
     if (y + height <= bottom) return
     pen = begin(++page)

@@ -6,34 +6,34 @@ import { cssFont, isSimple, registerOwnFonts } from './own-fonts'
 import { fontFolders, fontsIn } from './system-fonts'
 import { directionOf, plain } from './words'
 
-/** What is drawn on: a page of a PDF or a picture. */
+/** The drawing surface: a PDF page or an image. */
 export type PdfPageCanvas = ReturnType<PDFDocument['beginPage']>
 
 export interface Font {
   /** In the sheet's units. */
   size: number
   weight?: 400 | 500 | 600 | 700 | 800
-  /** Between letters, in the sheet's units. In a level line, readers of a PDF take a tenth of the size for a blank. */
+  /** Letter spacing, in the sheet's units. In horizontal text, PDF readers treat a tenth of the font size as a space. */
   spacing?: number
 }
 
-/** If a folder of fonts hangs, papers wait this long, and are then drawn with the fonts found so far. */
+/** If a font folder hangs, documents wait this long and are then drawn with the fonts found so far. */
 const searchMs = 30_000
 
 interface Loaded {
   library: CanvasLibrary
   fallback: Fallback
-  /** Resolves when the system's fonts are known. */
+  /** Resolves when the system's fonts have been scanned. */
   searched: Promise<void>
 }
 
 let loading: Promise<Loaded> | undefined
-/** Set before anybody has a sheet, because sheets come from the library. */
+/** Always set before a sheet exists, because sheets come from the library. */
 let loaded: Loaded
 
 /**
- * Loads the drawing library and our fonts, and looks for the system's: once, on first use.
- * @param words all that will be written, where it is known: simple words do not wait for the system's fonts
+ * Loads the drawing library and our fonts, and scans for system fonts. This happens once, on first use.
+ * @param words all the text to be drawn, if known; simple text does not wait for the system fonts
  */
 export async function loadCanvas(words?: string): Promise<CanvasLibrary> {
   loading ??= load()
@@ -43,7 +43,7 @@ export async function loadCanvas(words?: string): Promise<CanvasLibrary> {
 }
 
 async function load(): Promise<Loaded> {
-  // Otherwise the library opens every font of the system as it loads, and no sale is answered meanwhile.
+  // Otherwise the library opens every system font as it loads, which blocks sales.
   process.env.DISABLE_SYSTEM_FONTS_LOAD = '1'
   const library = await import('@napi-rs/canvas')
   await registerOwnFonts(library.GlobalFonts)
@@ -55,13 +55,15 @@ async function load(): Promise<Loaded> {
   return { library, fallback: createFallback(library, fonts), searched }
 }
 
-/** Sets a sheet up to write `text` from its left end. @returns the text to write, with a box for each missing letter */
+/** Prepares a sheet for drawing `text` from its left end. @returns the text to draw, with a box for each missing character */
 export function setFont(sheet: PdfPageCanvas, text: string, { size, weight = 400, spacing = 0 }: Font): string {
   const { families, shown } = loaded.fallback(text, weight)
-  // The weight in `font` thickens a font that has no bold face. Only the variation selects a variable font's weight.
+  // The weight in `font` synthesises bold for a font without a bold face. A variable font's weight is only set by the
+  // variation settings.
   sheet.font = cssFont(weight, size, families)
   sheet.fontVariationSettings = `"wght" ${weight}`
-  // Ligatures and alternate shapes cannot be copied from a PDF, but other scripts need them, and letters that touch.
+  // Ligatures and alternate glyphs cannot be copied from a PDF, but other scripts need them, and need their letters to
+  // join.
   sheet.textRendering = isSimple(text) ? 'optimizeSpeed' : 'auto'
   sheet.letterSpacing = `${isSimple(text) ? spacing : 0}px`
   sheet.direction = directionOf(text)
@@ -73,6 +75,6 @@ export function setFont(sheet: PdfPageCanvas, text: string, { size, weight = 400
 export const widthOf = (sheet: PdfPageCanvas, text: string, font: Font): number =>
   sheet.measureText(setFont(sheet, text, font)).width
 
-/** A canvas that gives what is written on it as the paths of an SVG. */
+/** A canvas that outputs its text as SVG paths. */
 export const createSvgCanvas = (width: number, height: number): SvgCanvas =>
   loaded.library.createCanvas(width, height, loaded.library.SvgExportFlag.ConvertTextToPaths)

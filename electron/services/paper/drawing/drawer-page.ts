@@ -9,7 +9,7 @@ const left = 48
 const width = billPage.width - 2 * left
 const gap = 28
 const column = (width - gap) / 2
-/** Below this a page is full. */
+/** The lower limit of a page's content. */
 const bottom = 790
 const lead = 13
 const titleHeight = 22
@@ -24,13 +24,13 @@ const looks: Record<NonNullable<DocumentLine['look']> | 'plain', TextStyle> = {
   code: { size: 8, color: ink.soft },
 }
 
-/** How the sections are set: in how many columns, and how large. */
+/** The number of columns and the scale for the sections. */
 interface DrawerPageLayout {
   columns: number
   scale: number
 }
 
-/** The first that fits on one page is taken. */
+/** The first layout that fits on one page is used. */
 const layouts = [
   { columns: 2, scale: 1 },
   { columns: 3, scale: 0.85 },
@@ -39,12 +39,12 @@ const layouts = [
 
 const columnOf = ({ columns, scale }: DrawerPageLayout) => (width - (columns - 1) * gap * scale) / columns
 
-/** A section's title, or one of its lines, at its place. */
+/** A positioned section title or line. */
 type PositionedLine = { page: number; x: number; y: number } & ({ title: string } | { line: DocumentLine })
 
 /**
- * Draws a paper of the drawer on one page, with the lines for signatures. Only the details of a very long shift go on
- * to further pages; `nextPage` gives a pen for each.
+ * Draws a cash drawer document on one page, with signature lines. Only the details of a very long shift overflow onto
+ * further pages. `nextPage` returns a pen for each page.
  */
 export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedDocument): void {
   let page = 1
@@ -69,7 +69,7 @@ function place(pen: Pen, { sections, signers }: HeadedDocument, top: number, lay
   const { columns, scale } = layout
   const heightOf = (line: DocumentLine) => rowsOf(pen, line, layout).length * lead * scale
   const heights = sections.map(({ lines }) => sum(lines.map(heightOf)) + (titleHeight + 6) * scale)
-  /** A short paper is shared evenly between its columns. */
+  /** Balance the columns of a short document. */
   const even = top + sum(heights) / columns
   const placed: PositionedLine[] = []
   let [page, at, y] = [1, 0, top]
@@ -87,7 +87,7 @@ function place(pen: Pen, { sections, signers }: HeadedDocument, top: number, lay
   for (const [n, { title, lines }] of sections.entries()) {
     const height = heights[n] ?? 0
     const isPastEven = page === 1 && at < columns - 1 && y > top && y + height / 2 > even
-    // A long section begins where it is, and goes on in the next column.
+    // A long section starts at the current position and continues in the next column.
     if (isPastEven || isFull(Math.min(height, 120))) nextColumn()
     put({ title }, (titleHeight - 4) * scale)
     for (const line of lines) {
@@ -151,7 +151,7 @@ function styleOf({ look }: DocumentLine, { scale }: DrawerPageLayout): TextStyle
   return { ...style, size: style.size * scale }
 }
 
-/** A line's label, wrapped into the room that its value leaves. */
+/** A line's label, wrapped to the space left by its value. */
 function rowsOf(pen: Pen, line: DocumentLine, layout: DrawerPageLayout): string[] {
   const { label, count, value, look } = line
   if (look === 'code') return label.match(/.{1,32}/g) ?? []

@@ -11,7 +11,7 @@ import { drawCut, drawGift, drawTicket, ticketPage } from './ticket-page'
 
 export const isGift = (paper: TicketDocument | GiftCardDocument): paper is GiftCardDocument => 'amount' in paper
 
-/** Tickets and gift cards, so many of them below each other on a page. */
+/** Tickets and gift cards, stacked `perPage` to a page. */
 export const ticketsDrawing =
   (papers: readonly (TicketDocument | GiftCardDocument)[], perPage: number): PageRenderer =>
   async nextPage => {
@@ -23,11 +23,11 @@ export const ticketsDrawing =
         pen.sheet.translate(0, n * height)
         if (isGift(paper)) drawGift(pen, paper)
         else drawTicket(pen, paper)
-        // The last quarter has the code, which a trainee's scanner must read.
+        // Keep clear of the last quarter, which has the code that a trainee must be able to scan.
         drawMark(pen, { width: width * 0.75, height }, paper.venue.mark)
         if (n > 0) drawCut(pen.sheet)
         pen.sheet.restore()
-        // A ticket is a few milliseconds' work. Sales go on between two.
+        // Each ticket takes a few milliseconds. Yield between tickets so that sales can continue.
         await breathe()
       }
     }
@@ -35,7 +35,7 @@ export const ticketsDrawing =
 
 export type A4Document = Extract<Printable, { is: 'bill' | 'drawer' }>
 
-/** A receipt, an invoice or a paper of the drawer, on pages of A4. */
+/** A receipt, an invoice or a cash drawer document, on A4 pages. */
 export const a4Drawing =
   ({ is, paper }: A4Document): PageRenderer =>
   nextPage => {

@@ -5,22 +5,22 @@ import type { PageRenderer } from './pages'
 import { createPen, modulesOf, type Pen, type TextStyle } from './pen'
 import { lettersOf, wrapped } from './words'
 
-/** A roll that is drawn, for a printer that the system drives. It counts in that printer's dots. */
+/** A roll rendered as graphics, for a printer that uses a system driver. Measured in that printer's dots. */
 export interface DrawnRoll extends Roll {
-  /** Breaks the roll between two lines, into pages of about one height, none higher than `mostDots`. */
+  /** Splits the roll between lines into pages of roughly equal height, none taller than `mostDots`. */
   pages(mostDots: number): { heightDots: number; draw: PageRenderer }
 }
 
-/** Something across the roll, which no page break divides. */
+/** A full-width block that is never split by a page break. */
 interface Strip {
   height: number
   draw(pen: Pen, top: number): void
 }
 
-/** White on each side of a page. */
+/** The blank margin on each side of a page. */
 const margin = 8
 const letterDots = 21
-/** Heat makes no grey. */
+/** Thermal printers cannot print grey. */
 const [black, white] = ['#000000', '#ffffff']
 
 const heightOf = (size: number) => size * letterDots + 9
@@ -39,7 +39,7 @@ export async function drawnRoll(width: RollWidth): Promise<DrawnRoll> {
   const across = dots - 2 * margin
   const strips: Strip[] = []
   const add = (height: number, draw: Strip['draw'] = () => {}) => void strips.push({ height, draw })
-  /** Smaller letters, if the text needs more room than this. */
+  /** Reduces the font size if the text does not fit in `room`. */
   const shrunk = (text: string, style: TextStyle, room: number): TextStyle => ({
     ...style,
     size: style.size * Math.min(1, (0.98 * room) / measure(text, style)),
@@ -50,7 +50,7 @@ export async function drawnRoll(width: RollWidth): Promise<DrawnRoll> {
     isDrawn: true,
     async text(text, look = {}, most = 1) {
       const { size = 1, invert } = look
-      // What fits the printer's own columns must not be shortened here, where capitals are wider.
+      // Text that fits the printer's own columns must not be truncated here, where capitals are wider.
       const fitsColumns = text.length * size <= columns * most
       const style = fitsColumns ? shrunk(text, styleOf(look), across * most) : styleOf(look)
       for (const line of wrapped(text, across, most, part => measure(part, style)))

@@ -7,18 +7,18 @@ import { type Font, loadCanvas } from './canvas'
 import { outlineOf } from './outline'
 import { createPen } from './pen'
 
-/** Letters for private use, so that no font of this computer has them. */
+/** Private-use characters, so that no installed font has them. */
 const [withBold, withoutBold, inNoFont] = ['\u{10ff01}', '\uf7a3', '\u{10ff02}']
 let folder: string
 
-/** How many dots are black when `text` is written in a size of 100. */
+/** The number of black dots when `text` is drawn at size 100. */
 async function inkOf(text: string, weight: Font['weight'] = 400): Promise<number> {
   const sheet = (await loadCanvas()).createCanvas(600, 200).getContext('2d')
   createPen(sheet).line(text, 10, 150, 580, { size: 100, weight })
   return sheet.getImageData(0, 0, 600, 200).data.filter((value, n) => n % 4 === 3 && value > 127).length
 }
 
-describe.runIf(process.platform === 'linux')('a letter that our fonts lack (in Linux’s font folders)', () => {
+describe.runIf(process.platform === 'linux')('a character that our fonts lack (in Linux’s font folders)', () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'box-office-fonts-'))
     vi.stubEnv('XDG_DATA_HOME', folder)
@@ -38,25 +38,25 @@ describe.runIf(process.platform === 'linux')('a letter that our fonts lack (in L
   })
   afterAll(() => rm(folder, { recursive: true, force: true }))
 
-  it('comes from the system’s font of the nearest weight, whatever else lies among the fonts', async () => {
+  it('comes from the system font with the nearest weight, whatever else is in the font folders', async () => {
     expect([await inkOf(withBold), await inkOf(withBold, 800)]).toEqual([4_000, 7_000])
   })
 
-  it('is thickened where its font has no bold face', async () => {
+  it('gets synthetic bold if its font has no bold face', async () => {
     expect(await inkOf(withoutBold)).toBe(4_000)
     expect(await inkOf(withoutBold, 700)).toBeGreaterThan(4_200)
   })
 
-  it('stands in one line with letters of other fonts', async () => {
+  it('shares a line with characters from other fonts', async () => {
     expect(await inkOf(`H${withBold}${withoutBold}`)).toBeCloseTo((await inkOf('H')) + 8_000, -3)
   })
 
-  it('is an empty box where no font has it', async () => {
+  it('is an empty box if no font has it', async () => {
     expect(await inkOf(`a${inNoFont}`)).toBe(await inkOf('a◻'))
     expect(await inkOf('◻')).toBeLessThan(2_000)
   })
 
-  it('goes into a PDF as its shape, wherever in the line it stands', () => {
+  it('is written to a PDF as an outline, wherever it is in the line', () => {
     const shapes = outlineOf(withBold.repeat(40), { size: 10 })
     expect(shapes).toContain('0.00 -10.00 l\n4.00 -10.00 l')
     expect(shapes).toContain('390.00 -10.00 l\n394.00 -10.00 l')

@@ -3,17 +3,17 @@ import { cssFont, isOfOwnScript, isSimple, ownFamilies, unlikeFamilies } from '.
 import { fontsFor } from './system-fonts'
 import { lettersOf } from './words'
 
-/** Stands for a letter that no font has. One of our own fonts has it. */
+/** The placeholder for a character that no font has. One of our bundled fonts includes it. */
 const missingLetter = '◻'
 
-/** Gives the font families that draw a text in a weight, and the text as they can draw it. */
+/** Returns the font families needed to draw a text at a given weight, and the text with unsupported characters replaced. */
 export type Fallback = (text: string, weight: number) => { families: string[]; shown: string }
 
 const mostRemembered = 20_000
 
 /**
- * The drawing library uses only the families that it is told. This finds one of the system's `fonts` for each letter
- * that our own lack, and opens a font only when a letter needs it.
+ * The drawing library only uses the families it is given. This finds one of the system's `fonts` for each character that
+ * ours lack, and opens a font only when it is needed.
  */
 export function createFallback(
   { createCanvas, GlobalFonts }: CanvasLibrary,
@@ -24,7 +24,7 @@ export function createFallback(
     probe.font = cssFont(400, 100, families)
     return probe.measureText(letter).width
   }
-  // A missing letter becomes the first family's box, so its width depends on which family is first.
+  // A missing character is drawn as the first family's box, so its width depends on which family comes first.
   const [one, other] = unlikeFamilies
   const isDrawn = (letter: string, families: readonly string[]) =>
     widthOf(letter, [one, other, ...families]) === widthOf(letter, [other, one, ...families])
@@ -37,7 +37,7 @@ export function createFallback(
     return family
   }
 
-  /** The families that a letter needs beside ours, or undefined if no font has it. */
+  /** The families that a character needs in addition to ours, or undefined if no font has it. */
   const find = (letter: string, weight: number): string[] | undefined => {
     if (isSimple(letter) || (isOfOwnScript(letter) && isDrawn(letter, ownFamilies))) return []
     const font = fontsFor(letter, weight, fonts).find(font => isDrawn(letter, [familyOf(font)]))
@@ -50,7 +50,7 @@ export function createFallback(
     if (found.size > mostRemembered) found.clear()
     const families = new Set(ownFamilies)
     const shown = lettersOf(text).map(letter => {
-      // The search for the system's fonts may still be adding some.
+      // The system font scan may still be adding fonts.
       const key = `${fonts.length} ${weight} ${letter}`
       if (!found.has(key)) found.set(key, find(letter, weight))
       for (const family of found.get(key) ?? []) families.add(family)

@@ -1,22 +1,22 @@
 import type { FileHandle } from 'node:fs/promises'
 import { open } from '../../../platform/os/file-system'
 
-/** What a font's file says about the font. Source: the OpenType specification, tables `OS/2` and `cmap`. */
+/** Metadata from a font file. Source: the OpenType specification, tables `OS/2` and `cmap`. */
 export interface FontFile {
   path: string
   /** From 100 to 900. Undefined for a variable font, which has many. */
   weight: number | undefined
   isSlanted: boolean
-  /** The code points that it may have letters for: the first and the last of each range, in turn. */
+  /** The code points that the font may cover, as alternating first and last values of each range. */
   ranges: Uint32Array
 }
 
-/** No real table of those that we read is longer. */
+/** In real fonts, none of the tables that we read is longer than this. */
 const mostTableBytes = 2_000_000
 
 /**
- * Reads only the few tables that describe a font; of a collection, its first font.
- * @returns undefined if the file is no font with outlines, or cannot be read
+ * Reads only the few tables that describe a font. For a collection, reads the first font.
+ * @returns undefined if the file is unreadable or not an outline font
  */
 export async function readFontFile(path: string): Promise<FontFile | undefined> {
   let file: FileHandle | undefined
@@ -48,7 +48,7 @@ export function mayHave({ ranges }: FontFile, codePoint: number): boolean {
   return (ranges[2 * from] ?? 0) <= codePoint && codePoint <= (ranges[2 * from + 1] ?? -1)
 }
 
-/** For each table's name, a function that reads the table. */
+/** Maps each table name to a function that reads the table. */
 async function tablesOf(file: FileHandle): Promise<Map<string, () => Promise<Buffer>>> {
   const read = async (position: number, length: number) => {
     const buffer = Buffer.alloc(Math.min(length, mostTableBytes))
@@ -65,7 +65,7 @@ async function tablesOf(file: FileHandle): Promise<Map<string, () => Promise<Buf
   )
 }
 
-/** A `cmap` has several lists of letters. Format 12 spans all of Unicode, format 4 its first 65,536 code points. */
+/** A `cmap` has several subtables. Format 12 covers all of Unicode, and format 4 the first 65,536 code points. */
 function rangesOf(cmap: Buffer): Uint32Array {
   const lists = Array.from({ length: cmap.readUInt16BE(2) }, (_, n) =>
     cmap.subarray(cmap.readUInt32BE(8 + 8 * n)),

@@ -1,24 +1,27 @@
 import { type PdfObjects, packed } from './pdf-objects'
 import { fromLeftToRight } from './visual-order'
 
-/** Text that nobody sees, as a scanned page has it. Readers of the PDF select, search and copy it. */
+/** Invisible text, as on a scanned page, which PDF readers can select, search and copy. */
 export interface HiddenText {
-  /** The entries that a page needs among its fonts. */
+  /** The entries to add to a page's font resources. */
   fonts: string
-  /** The operators that write a line from the origin, stretched to its width. */
+  /** The operators that draw a line of text from the origin, stretched to `width`. */
   write(text: string, size: number, width: number): string
 }
 
-/** A font's codes have one byte, and begin at 1. */
+/** A font's character codes are one byte long and start at 1. */
 const lettersInFont = 255
 const codeOf = (n: number) => `<${((n % lettersInFont) + 1).toString(16).padStart(2, '0')}>`
-/** In thousandths of the height. Among wide letters, readers would take a blank as wide as they for a gap between columns. */
+/**
+ * In thousandths of the height. The space is narrower, because PDF readers would treat a full-width space between wide
+ * letters as a column gap.
+ */
 const widthOf = (letter: string) => (letter === ' ' ? 250 : 500)
 const fontOf = (n: number) => `/Hidden${Math.floor(n / lettersInFont)}`
 
-/** Adds the fonts that these texts and a blank need to a PDF. */
+/** Adds the fonts needed for these texts and a space to a PDF. */
 export async function addHiddenText(objects: PdfObjects, texts: readonly string[]): Promise<HiddenText> {
-  // Poppler tells a font's size by the width of its first letter, so that must not be the blank.
+  // Poppler infers a font's size from the width of its first glyph, so that must not be the space.
   const letters = [...new Set(`x ${texts.join('')}`)]
   let fonts = ''
   for (let from = 0; from < letters.length; from += lettersInFont)
@@ -41,7 +44,7 @@ export async function addHiddenText(objects: PdfObjects, texts: readonly string[
   }
 }
 
-/** A font whose letters are blank. Source: ISO 32000-1, 9.6.5 and 9.10.3. */
+/** A font with empty glyphs. Source: ISO 32000-1, 9.6.5 and 9.10.3. */
 async function addFont({ add }: PdfObjects, letters: readonly string[]): Promise<string> {
   const meanings = letters.map((letter, n) => {
     const utf16 = Buffer.from(letter, 'utf16le').swap16().toString('hex')

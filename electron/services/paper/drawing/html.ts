@@ -4,8 +4,8 @@ import type { PdfPages } from './pages'
 import { createPen } from './pen'
 
 /**
- * Pages as a document for Chromium to print. Its letters are shapes, so a printer's driver needs no font, and nobody's
- * text stands in its markup. A page that the printer's paper has no room for shrinks. Load the fonts for its words first.
+ * Renders pages as HTML for Chromium to print. Text is drawn as outlines, so the printer driver needs no fonts and no
+ * user text ends up in the markup. Pages too large for the paper are scaled down. Load the fonts for the text first.
  */
 export async function htmlOf({ title, width, height, draw }: PdfPages): Promise<string> {
   const canvases: SvgCanvas[] = []

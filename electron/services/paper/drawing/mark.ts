@@ -1,6 +1,6 @@
 import type { Pen } from './pen'
 
-/** Writes `mark` across the middle of an area of this size. Whatever is under it stays readable. */
+/** Draws `mark` as a watermark across the middle of an area of this size. The content underneath stays readable. */
 export function drawMark(
   pen: Pen,
   { width, height }: { width: number; height: number },

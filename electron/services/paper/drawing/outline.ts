@@ -1,9 +1,9 @@
 import { createSvgCanvas, type Font, setFont } from './canvas'
 
-/** The library leaves out what is not on its canvas, so the line begins this far from the edges. */
+/** The library clips anything outside its canvas, so the line starts this far from the edges. */
 const margin = 100
 
-/** The operators of PDF that fill the shapes of a line, which begins at the origin. */
+/** The PDF operators that fill the glyph outlines of a line of text starting at the origin. */
 export function outlineOf(text: string, font: Font): string {
   const canvas = createSvgCanvas(20 * margin, 2 * margin)
   const sheet = canvas.getContext('2d')
@@ -14,14 +14,15 @@ export function outlineOf(text: string, font: Font): string {
 
 const operators: Record<string, string> = { M: 'm', L: 'l', Q: 'c', C: 'c', Z: 'h' }
 
-/** Translates the path of an SVG, in which the library uses only these five commands. */
+/** Translates an SVG path. The library only uses these five commands. */
 function operatorsOf(path: string): string {
   let written = ''
   let from: number[] = []
   for (const [, command = '', figures = ''] of path.matchAll(/([MLQCZ])([^MLQCZ]*)/g)) {
     const points = (figures.match(/\S+/g) ?? []).map(figure => Number(figure) - margin)
     const to = points.slice(-2)
-    // PDF has only cubic curves. Their control points lie two thirds of the way to a quadratic curve's.
+    // PDF only has cubic curves. Their control points lie two thirds of the way from each end to the quadratic control
+    // point.
     const control = (end: number[]) => end.map((value, n) => (value + 2 * (points[n] ?? 0)) / 3)
     const all = command === 'Q' ? [...control(from), ...control(to), ...to] : points
     written += `${all.map(value => `${value.toFixed(2)} `).join('')}${operators[command]}\n`

@@ -4,7 +4,7 @@ import { readFile } from '../../../platform/os/file-system'
 
 const resolve = createRequire(import.meta.url).resolve
 const inter = ['latin', 'latin-ext', 'greek', 'greek-ext', 'cyrillic', 'cyrillic-ext', 'vietnamese']
-/** Each font comes in parts, and each part is a family of its own. */
+/** Each font is split into subsets, and each subset is a separate family. */
 const parts = Object.entries({
   inter,
   'noto-sans-hebrew': ['hebrew'],
@@ -12,10 +12,10 @@ const parts = Object.entries({
   'noto-emoji': Array.from({ length: 10 }, (_, n) => String(n)),
 }).flatMap(([font, names]) => names.map(name => ({ font, family: `${font}-${name}` })))
 
-/** The fonts that come with the application, in the order in which they are asked for a letter. */
+/** The bundled fonts, in fallback order. */
 export const ownFamilies = parts.map(({ family }) => family)
 
-/** Two of them that share no letter, and draw boxes of different widths for a letter that they lack. */
+/** Two bundled families that have no characters in common, and whose missing-glyph boxes differ in width. */
 export const unlikeFamilies = ['inter-greek-ext', 'noto-sans-hebrew-hebrew'] as const
 
 export async function registerOwnFonts(fonts: typeof GlobalFonts): Promise<void> {
@@ -27,12 +27,13 @@ export async function registerOwnFonts(fonts: typeof GlobalFonts): Promise<void>
 }
 
 /**
- * Whether our fonts draw each letter of a text with a shape of its own, so that a PDF's reader can tell the letter from
- * the shape: the letters of Western Europe, Greek and Russian, and common signs. Not `’`, which shares its shape with `ʼ`.
+ * Whether our fonts have a distinct glyph for every character of a text, so that a PDF reader can map glyphs back to
+ * characters. This covers Western European, Greek and Russian letters and common symbols, but not `’`, which shares a
+ * glyph with `ʼ`.
  */
 export const isSimple = (text: string): boolean => /^[ -~¡-¬®-ÿŒœΑ-ΡΣ-ώЁА-яё–—‘‚“”„•…‹›€™−]*$/.test(text)
 
-/** Whether our fonts have letters of this one's script. Asking them takes far longer. */
+/** Whether our fonts cover this character's script. Querying the fonts is much slower. */
 export const isOfOwnScript = (letter: string): boolean =>
   /^[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Hebrew}\p{sc=Arabic}\p{sc=Common}\p{sc=Inherited}]/u.test(
     letter,

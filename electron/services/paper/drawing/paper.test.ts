@@ -69,7 +69,7 @@ const strange = {
   'of control characters': '\u001b@\u001dV\u0000',
 }
 
-describe('a ticket as a picture', () => {
+describe('a ticket as an image', () => {
   it.each(Object.entries({ plain: 'Figaro', ...strange }))(
     'has a code that verifies, with a name that is %s',
     async (_, name) => {
@@ -89,7 +89,7 @@ describe('a ticket as a picture', () => {
   )
 })
 
-/** The texts that the picture of a ticket has. */
+/** The strings drawn on a ticket's image. */
 async function writtenFor(more: Partial<TicketLine>) {
   const { createCanvas } = await loadCanvas()
   const sheet = createCanvas(ticketPage.width, ticketPage.height).getContext('2d')
@@ -98,22 +98,22 @@ async function writtenFor(more: Partial<TicketLine>) {
   return write.mock.calls.map(([text]) => text)
 }
 
-it('says the whole date of the longest day, with its year', async () => {
+it('shows the longest possible date in full, with its year', async () => {
   expect(await writtenFor({ eventStart: '2026-09-30T19:30:00Z' })).toContain('Wednesday 30 September 2026')
 })
 
-it('says section, row, seat and door, and why the view is restricted', async () => {
+it('shows the section, row, seat and door, and why the view is restricted', async () => {
   const written = await writtenFor({ door: '2', seatKind: 'restricted-view', viewNote: 'pillar' })
   expect(written.join('|')).toContain('Restricted view: pillar|ENTRY|Stalls|ROW|F|SEAT|9|DOOR|2')
 })
 
-it('calls a guest list’s ticket complimentary, unless the guest has paid for it', () => {
+it('marks a guest-list ticket as complimentary, unless the guest has paid for it', () => {
   const priceOn = (priceMinor: number) =>
     ticketPaper({ ...order(), guestOf: '' }, line({ priceMinor }), { venue, event: {}, signer }).priceName
   expect([priceOn(0), priceOn(5_00)]).toEqual(['Complimentary', line().priceName])
 })
 
-it('names a place without an address on the page and on stock, and not the venue’s street', async () => {
+it('shows a location that has no address on the page and on ticket stock, without the venue’s street', async () => {
   const { createCanvas } = await loadCanvas()
   const place = { name: 'The Park', addressLine: '', line: 'The Park' }
   const paper = ticketPaper(order(), line(), {
@@ -130,7 +130,7 @@ it('names a place without an address on the page and on stock, and not the venue
   }
 })
 
-it('names the place beside the time on a reservation’s paper', () => {
+it('shows the location next to the time on a reservation slip', () => {
   const locations = new Map([['figaro', 'The Park']])
   expect(receiptPaper(order(), { ...venue, locations }).items[0]?.detail).toMatch(/\d:\d\d · The Park · /)
 })
@@ -164,12 +164,12 @@ describe('a document', () => {
   })
 })
 
-/** Poppler's reader of PDFs, where it is installed. */
+/** Uses Poppler's PDF reader, if it is installed. */
 describe.skipIf(spawnSync('pdftotext', ['-v']).error)('the text of a document (needs pdftotext)', () => {
   function copied(pdf: Buffer): string {
     const { stdout, stderr } = spawnSync('pdftotext', ['-', '-'], { input: pdf, encoding: 'utf8' })
     expect(stderr).toBe('')
-    // The reader puts marks around what runs from right to left.
+    // The reader wraps right-to-left text in direction marks.
     return stdout.replace(/[\u202a-\u202c]/g, '').replace(/\s+/g, ' ')
   }
   const invoiceFor = (names: string[], buyer = 'Mia') => {
@@ -185,7 +185,7 @@ describe.skipIf(spawnSync('pdftotext', ['-v']).error)('the text of a document (n
     return billPdf(paper)
   }
 
-  it('has the numbers, times, sums and spaced capitals of a ticket', async () => {
+  it('has the numbers, times, amounts and spaced capitals of a ticket', async () => {
     const text = copied(await ticketsPdf([paperOf(line({ door: '2' }))]))
     for (const words of ['T03-000123', '19:30', '€68.00', 'AURORA HALL', 'STARTS', 'ENTRY'])
       expect(text).toContain(words)
@@ -200,14 +200,14 @@ describe.skipIf(spawnSync('pdftotext', ['-v']).error)('the text of a document (n
     strange.arabic,
     strange.emoji,
     'In no font: \u{10ff02}',
-  ])('has %s on a ticket, on a sheet of them, and as a buyer', async name => {
+  ])('has %s on a ticket, on a sheet of tickets, and as the buyer’s name', async name => {
     const paper = paperOf(line({ eventName: name }))
     expect(copied(await ticketsPdf([paper]))).toContain(name)
     expect(copied(await ticketsPdf(Array(4).fill(paper), true)).split(name).length).toBeGreaterThan(4)
     expect(copied(await invoiceFor(['Figaro'], name))).toContain(name)
   })
 
-  it('has every simple letter, and hundreds of others, over several pages', async () => {
+  it('has every simple character, and hundreds of others, over several pages', async () => {
     const letters = (from: number, length: number) =>
       Array.from({ length }, (_, n) => String.fromCodePoint(from + n))
     const all = [...letters(0x21, 0x2200).filter(isSimple), ...letters(0x4e00, 300)].join('')
@@ -218,7 +218,7 @@ describe.skipIf(spawnSync('pdftotext', ['-v']).error)('the text of a document (n
 })
 
 describe('a receipt', () => {
-  it('tells what was paid, given back, and how, with no more of a gift card than tells it from another', () => {
+  it('shows payments, refunds and their methods, with only enough of a gift card code to identify it', () => {
     const paid = { status: 'captured' as const, receipt: 'T03-R000088', at: '2026-11-21T18:42:00Z' }
     const paper = receiptPaper(
       order({
@@ -240,7 +240,7 @@ describe('a receipt', () => {
     ])
   })
 
-  it('of a refund to cash and card is for its own part', () => {
+  it('for a refund split between cash and card covers only its own portion', () => {
     const part = { operationId: 'x', lines: [], by: 'mira' }
     const refunds: Order['refunds'] = [
       {
@@ -272,7 +272,7 @@ describe('a receipt', () => {
     ).toEqual([{ name: 'Refund still due, card', amount: '−€48.00' }])
   })
 
-  it('of an exchange’s refund names the ticket that came back and the new one', () => {
+  it('for an exchange’s refund lists the returned ticket and the new one', () => {
     const step = { operationId: 'x', at: '2026-11-22T10:05:00Z', by: 'mira' }
     const from = [line({ eventName: 'The first choice', priceMinor: 85_70 })]
     const to = [line({ eventName: 'The second choice', priceMinor: 52_50, slot: 99 })]
@@ -290,14 +290,14 @@ describe('a receipt', () => {
     })
   })
 
-  it('wishes a good show only to somebody who has a ticket', () => {
+  it('says “enjoy the show” only to a customer who has a ticket', () => {
     const closingOf = (status: 'sold' | 'void' | 'released') =>
       receiptPaper(order({ status }), { ...venue, note: undefined }).closing
     expect(closingOf('sold')).toBe('Thank you, and enjoy the show.')
     expect([closingOf('void'), closingOf('released')]).toEqual(['Thank you.', 'Thank you.'])
   })
 
-  it('wishes no good show after a refund that came when the show was over', () => {
+  it('omits “enjoy the show” for a refund made after the show', () => {
     const closingAfter = (ms: number) => {
       const at = new Date(Date.parse(order().lines[0]?.eventStart ?? '') + ms).toISOString()
       const refund = { operationId: '1', refundId: '1', at, by: 'ann', lines: [], amountMinor: 1_00 }
@@ -307,7 +307,7 @@ describe('a receipt', () => {
     expect([closingAfter(-1), closingAfter(1)]).toEqual(['Thank you, and enjoy the show.', 'Thank you.'])
   })
 
-  it('of a reservation says for whom it is kept, and until when', () => {
+  it('for a reservation shows who it is held for, and until when', () => {
     const reserved = {
       status: 'reserved',
       customerName: 'Lynch',
@@ -319,7 +319,7 @@ describe('a receipt', () => {
     })
   })
 
-  it('tells when tickets were exchanged, which were given for them, and the change of each visit', () => {
+  it('shows when tickets were exchanged, their replacements, and the change given on each visit', () => {
     const [sold, exchanged] = ['2026-11-21T18:42:00Z', '2026-11-22T10:05:00Z']
     const cash = { status: 'captured', method: 'cash' } as const
     const from = [line({ eventName: 'The first choice' })]

@@ -1,16 +1,16 @@
 import { promisify } from 'node:util'
 import { deflate, inflate } from 'node:zlib'
 
-/** A PDF as the drawing library writes it. Texts hold one byte in each character. Source: ISO 32000-1, 7.5. */
+/** A PDF as written by the drawing library. Strings hold one byte per character. Source: ISO 32000-1, 7.5. */
 export interface PdfObjects {
-  /** What stands between `obj` and `endobj`, by the object's number. */
+  /** The content between `obj` and `endobj`, keyed by object number. */
   bodies: Map<number, string>
   /** @returns a reference to the new object */
   add(body: string): string
   toBuffer(): Buffer
 }
 
-/** Takes a PDF apart, so that its objects can be changed. */
+/** Splits a PDF into its objects so that they can be modified. */
 export function objectsOf(pdf: Buffer): PdfObjects {
   const whole = pdf.toString('latin1')
   const tableAt = whole.lastIndexOf('\nxref\n') + 1
@@ -48,13 +48,13 @@ export function objectsOf(pdf: Buffer): PdfObjects {
   }
 }
 
-/** The body of an object that holds `content`, compressed, with more `entries` in its dictionary. */
+/** The body of a stream object with `content` compressed, and with `entries` added to its dictionary. */
 export async function packed(content: string, entries = ''): Promise<string> {
   const bytes = await promisify(deflate)(Buffer.from(content, 'latin1'))
   return `<<${entries} /Filter /FlateDecode /Length ${bytes.length}>> stream\n${bytes.toString('latin1')}\nendstream`
 }
 
-/** The content of a stream's body. */
+/** The decompressed content of a stream object. */
 export async function unpacked(body: string): Promise<string> {
   const start = body.indexOf('stream\n') + 'stream\n'.length
   const content = body.slice(start, body.lastIndexOf('\nendstream'))

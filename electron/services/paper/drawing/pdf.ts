@@ -10,7 +10,7 @@ import { createPen } from './pen'
 import { createShapedLines } from './shaped-lines'
 import { ticketPage, ticketsOnSheet } from './ticket-page'
 
-/** Pages as a PDF, whose text can be selected, searched and read out. Load the fonts for its words first. */
+/** Renders pages as a PDF whose text can be selected, searched and read aloud. Load the fonts for the text first. */
 export async function pdfOf({ title, author = '', width, height, draw }: PdfPages): Promise<Buffer> {
   const { PDFDocument } = await loadCanvas('')
   const document = new PDFDocument({ title, author, creator: 'TickETCD Box Office' })
@@ -24,7 +24,7 @@ export async function pdfOf({ title, author = '', width, height, draw }: PdfPage
   return shaped.writeInto(document.close())
 }
 
-/** A document with one ticket or gift card a page; on `sheets`, three on a page of A4, to be cut. */
+/** A PDF with one ticket or gift card per page or, with `sheets`, three per A4 page for cutting. */
 export async function ticketsPdf(
   papers: readonly (TicketDocument | GiftCardDocument)[],
   sheets = false,

@@ -14,18 +14,18 @@ export const ink = {
 
 export interface TextStyle extends Font {
   color?: string
-  /** The default is `start`: the side on which the text's script begins. */
+  /** Defaults to `start`: the side on which the text's script begins. */
   align?: 'start' | 'left' | 'right' | 'center'
-  /** Whether the sheet is rotated. Readers of a PDF would take such a line apart, unless it is shaped. */
+  /** Whether the sheet is rotated. PDF readers would break up a rotated line unless it is drawn as a shaped line. */
   isTurned?: boolean
 }
 
-/** Writes on a sheet. Every text is fitted into a width and follows its script's direction. */
+/** Draws on a sheet. All text is fitted to a width and follows its script's direction. */
 export interface Pen {
   readonly sheet: PdfPageCanvas
-  /** One line with its baseline at `y`. @returns how wide it is. */
+  /** Draws one line with its baseline at `y`. @returns its width */
   line(text: string, x: number, y: number, width: number, style: TextStyle): number
-  /** At most `most` lines, `lead` apart, the first with its baseline at `y`. @returns the last baseline. */
+  /** Draws up to `most` lines, `lead` apart, with the first baseline at `y`. @returns the last baseline */
   lines(
     text: string,
     at: { x: number; y: number; width: number; most: number; lead: number },
@@ -39,16 +39,16 @@ export interface Pen {
   code(text: string, x: number, y: number, size: number): void
 }
 
-/** The rows of a QR code. The library gives a border of at least one; the paper around the code is its quiet zone. */
+/** The rows of a QR code. The library requires a border of at least one module; the surrounding paper provides the quiet zone. */
 export const modulesOf = (text: string): boolean[][] =>
   encodeQR(text, 'raw', { ecc: 'medium', border: 1 })
     .slice(1, -1)
     .map(row => row.slice(1, -1))
 
-/** On a page of a PDF, the lines that are not simple go to the document's `shaped` lines. */
+/** On a PDF page, lines that are not simple text are added to the document's `shaped` lines. */
 export function createPen(sheet: PdfPageCanvas, shaped?: ShapedLines): Pen {
   const measuring = (style: TextStyle) => (text: string) => widthOf(sheet, text, style)
-  /** @returns how wide the text is. */
+  /** @returns the width of the text */
   const write = (text: string, x: number, y: number, width: number, style: TextStyle) => {
     const { align = 'start', color = ink.strong } = style
     const side = align === 'start' ? (directionOf(text) === 'rtl' ? 'right' : 'left') : align

@@ -10,22 +10,22 @@ interface ShapedLine {
 }
 
 /**
- * The lines of a PDF that are turned, or whose letters join, change places or come from the system's fonts.
- * The drawing library would write them so that they cannot be copied, and add fonts of many megabytes. So it draws only
- * a mark for each, which is then replaced by the line's shapes and by its words as hidden text.
+ * Handles PDF lines that are rotated, or whose letters join, are reordered or come from system fonts. The drawing library
+ * would make them impossible to copy, and embed many megabytes of fonts. So it only draws a placeholder for each, which
+ * is later replaced by the glyph outlines and hidden text.
  */
 export interface ShapedLines {
-  /** Marks the place of a line, which gets the sheet's colour. */
+  /** Draws the placeholder for a line, which takes the sheet's current colour. */
   add(sheet: PdfPageCanvas, line: ShapedLine, x: number, y: number): void
   writeInto(pdf: Buffer): Promise<Buffer>
 }
 
-/** A mark is a rectangle of this height. Its width is its line's number, from 1. */
+/** A placeholder is a rectangle of this height. Its width encodes the line number, starting at 1. */
 const markHeight = 1 / 1_024
 const marks = /^0 0 (\d+) \.0009765625 re\nf$/gm
 
 export function createShapedLines(): ShapedLines {
-  /** The tickets of an order share most of their lines, and the document holds each once. */
+  /** The tickets of an order share most of their lines, so the document stores each line once. */
   const lines = new Map<string, ShapedLine & { number: number }>()
   return {
     add(sheet, line, x, y) {
@@ -64,15 +64,15 @@ async function replaceMarks(objects: PdfObjects, lines: readonly ShapedLine[]): 
     const content = await unpacked(bodies.get(contentId) ?? '')
     const written = content.replace(marks, (_, number) => operators[number - 1] ?? '')
     bodies.set(contentId, await packed(`${blankAcross(page, hidden)}\n${written}`))
-    // Every page has fonts, for its order's number. None has pictures, which would be among its `XObject` too.
+    // Every page has fonts, because it shows the order number. None has images, which would also be listed in `XObject`.
     bodies.set(id, page.replace('/Font <<', `/XObject ${allForms}\n/Font <<${hidden.fonts}`))
   }
   return objects.toBuffer()
 }
 
 /**
- * A hidden blank along the foot of a page. Chromium's reader takes a page whose text covers more of its height than of
- * its width for vertical writing, and would copy each letter as a line of its own.
+ * A hidden space across the bottom of a page. If a page's text covers more of its height than its width, Chromium's
+ * reader assumes vertical writing and copies each letter as a separate line.
  */
 function blankAcross(page: string, hidden: HiddenText): string {
   const width = Number(/\/MediaBox \[0 0 ([\d.]+)/.exec(page)?.[1])

@@ -7,19 +7,19 @@ import { isGift } from './drawings'
 import { drawMark } from './mark'
 import type { Pen, TextStyle } from './pen'
 
-/** The layout is this high, and at least this wide. It grows with the stock. */
+/** The layout's height and minimum width. It scales with the ticket stock. */
 const [high, narrowest] = [144, 290]
 const margin = 10
 const codeSize = 92
 const black = '#000000'
 
-/** The part of the layout left of the code, and where the code begins. */
+/** The part of the layout to the left of the code, and the code's position. */
 interface TicketStockSpace {
   width: number
   codeX: number
 }
 
-/** Draws a ticket or a gift card on stock of this size, in black alone, as thermal printers need it. */
+/** Draws a ticket or a gift card on stock of this size, in black only, as thermal printers require. */
 export function drawOnStock(pen: Pen, paper: TicketDocument | GiftCardDocument, width: number, height: number): void {
   const scale = Math.min(height / high, width / narrowest)
   pen.sheet.translate(0, (height - high * scale) / 2)
@@ -35,7 +35,7 @@ export function drawOnStock(pen: Pen, paper: TicketDocument | GiftCardDocument, 
   drawMark(pen, { width: room.width, height: high }, mark)
 }
 
-/** Letters so small that the text fits the width, as long as they can be read. */
+/** Shrinks the font until the text fits the width, down to the smallest legible size. */
 function shrunk(pen: Pen, text: string, width: number, look: TextStyle): TextStyle {
   const style = { weight: 500 as const, color: black, ...look }
   const fits = (style.size * width * 0.98) / pen.measure(text, style)
@@ -76,7 +76,7 @@ function drawTicket(pen: Pen, paper: TicketDocument, { width, codeX }: TicketSto
   write(pen, `${text.reprint} ${issue}`, codeX, 134, codeSize, { ...under, color: '#ffffff' })
 }
 
-/** A season card's seat and dates. Many dates stand in two columns. */
+/** A season card's seat and dates. A long list of dates is set in two columns. */
 function drawDates(pen: Pen, paper: TicketDocument, dates: readonly string[], width: number): void {
   write(pen, usualPlaceOf(paper), margin, 53, width, { size: 9.5, weight: 700 })
   const columns = dates.length > 8 ? 2 : 1
@@ -92,7 +92,7 @@ function drawDates(pen: Pen, paper: TicketDocument, dates: readonly string[], wi
     )
 }
 
-/** Where to go, in the largest letters of the paper. */
+/** The place and door, in the largest type on the ticket. */
 function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, venue }: TicketDocument, width: number): void {
   const { forDoor } = wordingOf(venue)
   const details = [

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import { platform } from '../../../platform/os'
 import { type FontFile, mayHave, readFontFile } from './font-file'
 
-/** Where this system keeps its fonts, and its user's. */
+/** The system and user font folders. */
 export const fontFolders = (): string[] =>
   platform.locations.fontFolders({ environment: process.env, home: homedir })
 
@@ -12,7 +12,7 @@ export const fontFolders = (): string[] =>
 export async function* fontsIn(folders: readonly string[]): AsyncGenerator<FontFile> {
   for (const folder of folders) {
     const names = await readdir(folder, { recursive: true }).catch(() => [])
-    // The "last resort" of macOS claims every letter, and draws a box for each.
+    // The macOS LastResort font claims to cover every character, but only draws boxes.
     for (const name of names.filter(name => /(?<!LastResort)\.(ttf|otf|ttc|otc)$/i.test(name)).sort()) {
       const font = await readFontFile(join(folder, name))
       if (font) yield font
@@ -20,7 +20,7 @@ export async function* fontsIn(folders: readonly string[]): AsyncGenerator<FontF
   }
 }
 
-/** The fonts that may have `letter`, with those first that look most like ours in this weight. */
+/** The fonts that may have `letter`, ordered by similarity to ours at this weight. */
 export function fontsFor(letter: string, weight: number, fonts: readonly FontFile[]): FontFile[] {
   const codePoints = Array.from(letter.replace(/\p{DI}/gu, ''), part => part.codePointAt(0) ?? 0)
   return fonts
@@ -28,7 +28,7 @@ export function fontsFor(letter: string, weight: number, fonts: readonly FontFil
     .sort((one, other) => unlikeness(one, weight) - unlikeness(other, weight))
 }
 
-/** The files of the plain fonts that Linux, Windows and macOS have for the world's scripts. */
+/** The file names of the standard fonts that Linux, Windows and macOS provide for the world's scripts. */
 const plainFonts = /^(NotoSans|segoeui|msyh|YuGoth|malgun|Nirmala|Leela|ebrima|Hiragino|AppleSDGothic)/i
 const unlikeFonts = /serif|mono|condensed|narrow|unifont/i
 

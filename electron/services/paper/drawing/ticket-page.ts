@@ -6,7 +6,7 @@ import { wordingOf } from '../documents/wording'
 import type { PdfPageCanvas } from './canvas'
 import { ink, type Pen } from './pen'
 
-/** A third of A4, in points: it goes into a long envelope, and onto a telephone. */
+/** A third of A4, in points. It fits a long envelope and a phone screen. */
 export const ticketPage = { width: 595.28, height: 280.63 }
 export const ticketsOnSheet = 3
 
@@ -17,7 +17,7 @@ const left = 62
 const stub = 430
 const right = ticketPage.width - 22
 
-/** Draws a ticket over a whole page. */
+/** Draws a ticket that fills the page. */
 export function drawTicket(pen: Pen, paper: TicketDocument): void {
   const { width, height } = ticketPage
   pen.box(0, 0, width, height, '#ffffff')
@@ -32,7 +32,7 @@ export function drawTicket(pen: Pen, paper: TicketDocument): void {
   drawStub(pen, paper)
 }
 
-/** A season card has its usual seat in one line, and its dates below it. */
+/** A season card shows its usual seat on one line, with its dates below. */
 function drawCard(pen: Pen, paper: TicketDocument, dates: readonly string[]): void {
   const width = stub - left - 20
   pen.line(paper.byline, left, 24, width, { size: 10, weight: 600, color: ink.soft })
@@ -43,7 +43,7 @@ function drawCard(pen: Pen, paper: TicketDocument, dates: readonly string[]): vo
     pen.line(date, left, 76 + (n + 1) * lead, width, { size: Math.min(10, lead - 1), weight: 500 })
 }
 
-/** Draws a gift card over a page of a ticket's size. */
+/** Draws a gift card on a ticket-sized page. */
 export function drawGift(pen: Pen, paper: GiftCardDocument): void {
   const { venue, title, amount, code, orderNumber, issued, note } = paper
   const width = stub - left - 20
@@ -61,7 +61,7 @@ export function drawGift(pen: Pen, paper: GiftCardDocument): void {
   pen.lines(code, at, { size: 11, weight: 700, align: 'center' })
 }
 
-/** Where a sheet is cut above a ticket. */
+/** Draws the cutting line above a ticket. */
 export function drawCut(sheet: PdfPageCanvas): void {
   dashed(sheet, [0, 0], [ticketPage.width, 0])
 }
@@ -111,11 +111,11 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: Tic
   if (byline) pen.line(byline, left, 29, width, { size: 10, weight: 600, color: ink.soft })
   const at = { x: left, y: byline ? 55 : 50, width, most: 2, lead: 27 }
   const large = { size: 26, weight: 800 as const, spacing: -0.5 }
-  // A long name gets smaller letters and more lines in the same room.
+  // A long name gets smaller type and more lines in the same space.
   if (pen.measure(eventName, large) < 1.6 * width) pen.lines(eventName, at, large)
   else pen.lines(eventName, { ...at, y: at.y - 12, most: 4, lead: 14 }, { size: 13, weight: 800 })
   const facts = [
-    // As wide as a Wednesday in September.
+    // Wide enough for a Wednesday in September.
     { name: forDoor('date'), value: date, x: left, width: 226 },
     { name: text.starts, value: time, x: left + 238, width: 48 },
     ...(doors ? [{ name: text.doorsOpen, value: doors, x: left + 300, width: 48 }] : []),
@@ -127,7 +127,7 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: Tic
   }
 }
 
-/** Under the date. A long name and address get smaller letters and a second line. */
+/** Drawn under the date. A long name and address get smaller type and a second line. */
 function drawLocation(pen: Pen, { location, awayAddress }: TicketDocument): void {
   const width = stub - left - 20
   const where = [location, awayAddress].filter(Boolean).join(', ')
@@ -136,7 +136,7 @@ function drawLocation(pen: Pen, { location, awayAddress }: TicketDocument): void
   else pen.lines(where, { x: left, y: 133, width, most: 2, lead: 11 }, { ...style, size: 9.5 })
 }
 
-/** Where to go, in the largest letters of the paper. */
+/** The place and door, in the largest type on the ticket. */
 function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue }: TicketDocument): void {
   const { forDoor } = wordingOf(venue)
   const y = 158
@@ -159,7 +159,7 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue 
   let x = left + gap
   for (const { name, value, width, size } of [area, ...details]) {
     pen.line(name.toUpperCase(), x, y + 19, width + gap - 2, label)
-    // Long words get smaller letters. Only an area's name can be so long that it is shortened too.
+    // Long text gets smaller type. Only an area name can be long enough to be truncated as well.
     const whole = pen.measure(value, { ...large, size, spacing: 0 })
     const fits = Math.max(7, Math.min(size, (size * width * 0.98) / whole))
     pen.line(value, x, y + 55, width, { ...large, size: fits, spacing: fits > 30 ? -0.8 : 0 })
@@ -181,7 +181,7 @@ function drawFoot(pen: Pen, paper: TicketDocument): void {
 function drawStub(pen: Pen, paper: TicketDocument): void {
   const { text } = wordingOf(paper.venue)
   const { height } = ticketPage
-  // Where it is torn: a notch at either end.
+  // The tear line, with a notch at each end.
   for (const y of [0, height]) pen.box(stub - 7, y - 7, 14, 14, ink.line, 7)
   dashed(pen.sheet, [stub, 14], [stub, height - 14])
   const width = right - stub - 20

@@ -9,6 +9,6 @@ it.each([
   [`${night} ${concert}`, `${turned(concert)} ${turned(night)}`],
   [`${concert} 19:30 Big Band!`, `!Big Band 19:30 ${turned(concert)}`],
   [`Gala ${night} ${concert} 2026, Hall`, `Gala 2026 ${turned(concert)} ${turned(night)}, Hall`],
-])('puts the letters of %s as they stand on paper', (text, standing) => {
+])('puts the letters of %s in visual order', (text, standing) => {
   expect(fromLeftToRight(text).join('')).toBe(standing)
 })

@@ -1,6 +1,9 @@
 import { directionOf, runsLeftwards } from './words'
 
-/** One sign for each code point: `R` runs leftwards, `L` rightwards, `N` is a digit, `.` may stand inside a number. */
+/**
+ * One character per code point: `R` is right-to-left, `L` is left-to-right, `N` is a digit, and `.` may appear inside a
+ * number.
+ */
 function kindsOf(letters: readonly string[]): string {
   let kinds = ''
   for (const letter of letters)
@@ -12,8 +15,8 @@ function kindsOf(letters: readonly string[]): string {
 }
 
 /**
- * The code points of a line in the order in which they stand on the paper. A PDF holds them so, and its readers turn
- * Hebrew and Arabic back. These are the main rules of Unicode's bidirectional algorithm.
+ * The code points of a line in visual order. A PDF stores them this way, and its readers reverse Hebrew and Arabic again.
+ * Implements the main rules of the Unicode bidirectional algorithm.
  */
 export function fromLeftToRight(text: string): string[] {
   const letters = [...text]
@@ -22,7 +25,7 @@ export function fromLeftToRight(text: string): string[] {
     letters.splice(from, length, ...letters.slice(from, from + length).reverse())
   const leftwards = directionOf(text) === 'rtl' ? /.+/g : /R([^L]*[RN])?/g
   for (const run of kinds.matchAll(leftwards)) {
-    // Numbers and words of other scripts keep their order inside the run, so they are turned twice.
+    // Numbers and words in other scripts keep their order within the run, so they are reversed twice.
     for (const kept of run[0].matchAll(/L([^R]*[LN])?|N(\.?N)*/g))
       turn(run.index + kept.index, kept[0].length)
     turn(run.index, run[0].length)

@@ -1,10 +1,10 @@
 const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' })
 
-/** No paper fits a longer text, so the rest is not even measured. */
+/** No document has room for longer text, so the rest is not even measured. */
 const mostUnits = 1_000
 const ellipsis = '…'
 
-/** How wide a text is, in whatever the paper counts: dots, points, columns. */
+/** The width of a text in the medium's units: dots, points or columns. */
 export type Measure = (text: string) => number
 
 /** Makes a text safe to print: one line, without control characters. */
@@ -15,11 +15,11 @@ export function plain(text: string): string {
 /** Splits a text into graphemes, between which it may be cut. A family emoji is one grapheme. */
 export function lettersOf(text: string): string[] {
   const letters = Array.from(graphemes.segment(text.slice(0, mostUnits)), ({ segment }) => segment)
-  // The cut through a very long text may have gone through its last letter.
+  // Truncating a very long text may have split its last grapheme.
   return text.length > mostUnits ? letters.slice(0, -1) : letters
 }
 
-/** As much of `text` as is at most `width` wide, with an ellipsis where some of it is left out. */
+/** Truncates `text` to `width`, adding an ellipsis if anything is cut off. */
 export function fitted(text: string, width: number, measure: Measure): string {
   const whole = plain(text)
   if (whole.length <= mostUnits && measure(whole) <= width) return whole
@@ -36,7 +36,7 @@ export function fitted(text: string, width: number, measure: Measure): string {
 const shortened = (letters: readonly string[], count: number) =>
   `${letters.slice(0, count).join('').trimEnd()}${ellipsis}`
 
-/** `text` in lines of at most `width`, broken between words where it can be; the last of `most` lines is shortened. */
+/** Wraps `text` to `width`, breaking between words where possible. Returns up to `most` lines, truncating the last. */
 export function wrapped(text: string, width: number, most: number, measure: Measure): string[] {
   const lines: string[] = []
   let rest = plain(text)
@@ -64,13 +64,13 @@ function firstLine(text: string, width: number, measure: Measure): string {
   return space > 0 ? text.slice(0, space) : line
 }
 
-/** Whether a letter or sign belongs to a script that runs from right to left. Arabic digits do not. */
+/** Whether a character belongs to a right-to-left script. Arabic digits do not. */
 export const runsLeftwards = (letter: string): boolean =>
   /(?!\p{Nd})[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}]/u.test(
     letter,
   )
 
-/** Which way a text runs: as its first letter does. */
+/** The direction of a text, taken from its first letter. */
 export function directionOf(text: string): 'ltr' | 'rtl' {
   const [first = ''] = /\p{L}/u.exec(text) ?? []
   return runsLeftwards(first) ? 'rtl' : 'ltr'

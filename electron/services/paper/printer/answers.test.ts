@@ -3,7 +3,7 @@ import { createAnswerReader, statusOf } from './answers'
 
 const [xon, xoff] = [0x11, 0x13]
 
-it('drops what a printer says by itself, wherever the packets end', () => {
+it('discards unsolicited messages, wherever the packet boundaries fall', () => {
   const automatic = [0x18, xoff, 0x00, 0x0c, xon, 0x00]
   const switchedOn = [0x3b, 0x31, 0x00]
   const model = [0x5f, ...Buffer.from('TM-'), xoff, ...Buffer.from('T88V'), 0x00]
@@ -19,11 +19,11 @@ it('drops what a printer says by itself, wherever the packets end', () => {
 })
 
 it.each(['HTTP/1.1 400', '<!DOCTYPE HTML>', 'SSH-2.0-OpenSSH', '220 mail ready', '_'.repeat(100)])(
-  'finds rubbish in %s',
+  'detects garbage in %s',
   said => expect(createAnswerReader()(Buffer.from(said))).toContainEqual({ is: 'rubbish' }),
 )
 
-it('tells what a status byte means', () => {
+it('decodes a status byte', () => {
   expect([0x12, 0x32, 0x16, 0x52].map(byte => statusOf('stop', byte).problem)).toEqual([
     undefined,
     'out-of-paper',

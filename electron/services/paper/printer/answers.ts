@@ -1,21 +1,21 @@
 import type { PrinterStatusQuery } from './commands'
 
-/** What a printer says in answer to one of our commands. `rubbish`: no receipt printer says this. */
+/** A printer's response to one of our commands. `rubbish` is data that no receipt printer would send. */
 export type PrinterResponse =
   | { is: 'status'; byte: number }
   | { is: 'confirmation'; paperLow: boolean }
   | { is: 'model'; name: string }
   | { is: 'rubbish' }
 
-/** The answer to a status question. */
+/** The response to a status request. */
 export interface PrinterStatus {
-  /** Why the printer does not print. */
+  /** Why the printer cannot print. */
   problem?: 'out-of-paper' | 'cover-open' | 'fault'
-  /** Whether the roll is nearly at its end. Only the question about the paper tells. */
+  /** Whether the roll is nearly used up. Only reported for the paper status request. */
   paperLow?: boolean
 }
 
-// The fixed bits of a message's first byte tell its kind. Source: Epson's ESC/POS reference.
+// The fixed bits of a message's first byte identify its kind. Source: Epson's ESC/POS reference.
 const isFlowControl = (byte: number) => byte === 0x11 || byte === 0x13
 const isStatus = (byte: number) => (byte & 0x93) === 0x12
 const beginsAutomaticStatus = (byte: number) => (byte & 0x93) === 0x10
@@ -27,8 +27,8 @@ const blockHeaders = [0x35, 0x37, 0x3b, 0x3d, modelHeader]
 const longestBlock = 84
 
 /**
- * Makes a reader for the bytes of one connection, however they are split into packets. It drops what a printer says
- * by itself: automatic status messages, notices, and XON and XOFF, which may stand inside another message.
+ * Creates a parser for the bytes of one connection, however they are split into packets. It discards unsolicited data:
+ * automatic status messages, notices, and XON and XOFF, which may appear inside another message.
  */
 export function createAnswerReader(): (packet: Uint8Array) => PrinterResponse[] {
   let begun: number[] = []
@@ -42,7 +42,7 @@ export function createAnswerReader(): (packet: Uint8Array) => PrinterResponse[] 
     })
 }
 
-/** @returns undefined while the message is not complete */
+/** @returns undefined if the message is incomplete */
 function answersIn([first = 0, ...rest]: readonly number[]): PrinterResponse[] | undefined {
   if (isStatus(first)) return [{ is: 'status', byte: first }]
   if (isPlain(first)) return [{ is: 'confirmation', paperLow: (first & 0x03) !== 0 }]
@@ -52,7 +52,7 @@ function answersIn([first = 0, ...rest]: readonly number[]): PrinterResponse[] |
   return first === modelHeader ? [{ is: 'model', name: String.fromCharCode(...rest.slice(0, -1)) }] : []
 }
 
-/** What `byte` means as the answer to `question`. */
+/** Decodes `byte` as the response to `question`. */
 export function statusOf(question: PrinterStatusQuery, byte: number): PrinterStatus {
   if (question === 'paper')
     return { paperLow: (byte & 0x0c) !== 0, ...((byte & 0x60) !== 0 && { problem: 'out-of-paper' }) }

@@ -2,19 +2,19 @@ import type { PrinterStatus } from './answers'
 import type { PrinterStatusQuery } from './commands'
 import type { Conversation } from './conversation'
 
-/** A little over a second, so that the network cannot bring two questions closer together than one. */
+/** A little over a second, so that network jitter cannot bring two requests less than a second apart. */
 export const askEveryMs = 1_100
 
 /**
- * Asks one printer for its status, at most once a second over all jobs and connections. Callers within that second
- * share the answer, which is undefined if the printer gave none.
+ * Requests a printer's status at most once a second, across all jobs and connections. Callers within that second share
+ * the response, which is undefined if the printer did not respond.
  */
 export interface PrinterStatusPoller {
-  /** The answer of this second; asks if there is none. */
+  /** Returns the response from the last second, or requests a new one. */
   recent(talk: Conversation): Promise<PrinterStatus | undefined>
-  /** Waits until the printer may be asked again, and asks. */
+  /** Waits until the next request is allowed, then sends it. */
   next(talk: Conversation, signal?: AbortSignal, question?: PrinterStatusQuery): Promise<PrinterStatus | undefined>
-  /** Drops the last answer, because the printer has failed since. */
+  /** Discards the last response after a printer failure. */
   forget(): void
 }
 

@@ -3,31 +3,31 @@ import { type PrinterResponse, createAnswerReader, type PrinterStatus, statusOf 
 import { mark, modelQuestion, type PrinterStatusQuery, statusQuestions } from './commands'
 import { type PrinterConnection, openLine, PrinterFailure } from './line'
 
-/** What the till has learned about a printer. A missing field has not been found out yet. */
+/** What the till has learned about a printer. A missing field is not known yet. */
 export interface PrinterTraits {
-  /** It answers status questions, so it knows real-time commands. */
+  /** The printer responds to status requests, so it supports real-time commands. */
   tellsStatus?: boolean
-  /** It confirms marks. */
+  /** The printer confirms marks. */
   confirms?: boolean
-  /** Empty if the printer does not tell. */
+  /** Empty if the printer does not report its model. */
   model?: string
   paperLow?: boolean
-  /** A job was given up while the printer had pieces of it. Their confirmations may come on a later connection. */
+  /** A job was abandoned while the printer still had pieces of it. Their confirmations may arrive on a later connection. */
   hasLeftovers?: boolean
 }
 
-/** How long a printer may take to answer while it has nothing to print. */
+/** How long an idle printer may take to respond. */
 const answerWithinMs = 700
 
-/** One connection to a printer: sends commands, matches the answers to them, and notes in `known` what they show. */
+/** One connection to a printer. Sends commands, matches responses to them, and records the findings in `known`. */
 export class Conversation {
   /** How many marks were sent, and how many of them the printer has confirmed. */
   marked = 0
   confirmed = 0
   hasAnswered = false
-  /** How many commands or pieces the printer has not taken yet. */
+  /** How many commands or pieces the printer has not accepted yet. */
   unsent = 0
-  /** Why the connection is of no more use. Every method that waits throws it. */
+  /** The error that made the connection unusable. Every method that waits throws it. */
   failure: PrinterFailure | undefined
   readonly known: PrinterTraits
   #line!: PrinterConnection
@@ -65,13 +65,13 @@ export class Conversation {
     await this.until(() => hasLeft, Number.POSITIVE_INFINITY, signal)
   }
 
-  /** Sends a piece of paper with a mark behind it. */
+  /** Sends a piece of paper followed by a mark. */
   sendMarked(bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
     this.marked++
     return this.send(this.isTwoWay ? Buffer.concat([bytes, mark]) : bytes, signal)
   }
 
-  /** @returns undefined if the printer does not answer. Nobody waits for a printer that has never answered. */
+  /** @returns undefined if the printer does not respond. Does not wait for a printer that has never responded. */
   async askStatus(question: PrinterStatusQuery): Promise<PrinterStatus | undefined> {
     if (!this.isTwoWay) return undefined
     this.#statusByte = undefined
@@ -84,7 +84,7 @@ export class Conversation {
     return this.#statusByte === undefined ? undefined : statusOf(question, this.#statusByte)
   }
 
-  /** Sends a mark without paper. Its confirmation tells that the printer confirms, and whether its paper is low. */
+  /** Sends a mark on its own. A confirmation shows that the printer supports marks, and whether its paper is low. */
   async tryMark(): Promise<void> {
     await this.sendMarked(new Uint8Array())
     await this.until(() => this.confirmed === this.marked, answerWithinMs)
@@ -102,8 +102,8 @@ export class Conversation {
   }
 
   /**
-   * Lets the confirmations of an earlier connection pass. The printer tells its model only after it has printed
-   * everything before that question; one that does not tell gets `ms`.
+   * Drains confirmations left over from an earlier connection. The printer reports its model only after printing
+   * everything before that request. If it does not report one, this waits for `ms`.
    */
   async passLeftovers(ms: number, signal: AbortSignal): Promise<void> {
     const before = this.#modelsTold
@@ -115,7 +115,7 @@ export class Conversation {
     this.known.hasLeftovers = false
   }
 
-  /** Waits at most `ms` for something that the printer's answers make true. @returns whether it is true */
+  /** Waits up to `ms` for the printer's responses to make a condition true. @returns whether it is true */
   async until(isSo: () => boolean, ms: number, signal?: AbortSignal): Promise<boolean> {
     const endAt = performance.now() + ms
     for (;;) {
@@ -152,9 +152,9 @@ export class Conversation {
 
   #hear(answers: readonly PrinterResponse[]): void {
     if (this.failure) return
-    // Many letters look like answers, so nothing counts of a packet with rubbish in it.
+    // Many text characters look like valid responses, so ignore the whole packet if it contains garbage.
     if (!answers.some(({ is }) => is === 'rubbish')) for (const answer of answers) this.#take(answer)
-    // A printer that tells its model in a form of its own is still a printer.
+    // A printer that reports its model in a non-standard format is still a printer.
     else if (!this.#awaitsModel) this.#fail(new PrinterFailure('no-printer'))
     this.#wake()
   }
@@ -193,7 +193,7 @@ export class Conversation {
         this.#waiting.delete(wake)
         resolve()
       }
-      // One more turn of the event loop reads an answer that came while the till was busy.
+      // One more turn of the event loop picks up a response that arrived while the till was busy.
       const timer = Number.isFinite(ms) ? setTimeout(() => setImmediate(wake), Math.ceil(ms)) : undefined
       signal?.addEventListener('abort', wake)
       this.#waiting.add(wake)

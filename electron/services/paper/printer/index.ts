@@ -9,17 +9,17 @@ import { type Delay, type PrintJob, printOn, usualPatience } from './print'
 export { PrinterFailure } from './line'
 
 /**
- * The roll printer at one address. It serves one connection at a time, so whatever happens at the same time shares one.
- * The connection is closed in between, because another till may use the printer too.
+ * The roll printer at one address. It accepts one connection at a time, so concurrent operations share one. The
+ * connection is closed when idle, because another till may also use the printer.
  */
 export interface Printer {
   readonly model: string | undefined
   readonly paperLow: boolean
-  /** Prints a job. The caller runs one job at a time. @throws PrinterFailure; the reason of the job's signal */
+  /** Prints a job. The caller must run one job at a time. @throws PrinterFailure; the abort reason of the job's signal */
   print(job: PrintJob): Promise<void>
   /** Opens the drawer now, ahead of any job. */
   openDrawer(): Promise<DrawerOutcome>
-  /** Asks the printer, between two jobs, what keeps it from printing. @throws PrinterFailure */
+  /** Checks between jobs whether anything prevents printing. @throws PrinterFailure */
   look(): Promise<Delay | undefined>
 }
 
@@ -37,7 +37,7 @@ export function createPrinter(address: DirectAddress, patience = usualPatience):
     try {
       return await work(await opening)
     } catch (error) {
-      // Another printer may stand here by the next try.
+      // The printer may have been replaced by the next attempt.
       if (error instanceof PrinterFailure) {
         known = {}
         asking.forget()
@@ -51,7 +51,7 @@ export function createPrinter(address: DirectAddress, patience = usualPatience):
     }
   }
 
-  // A pulse that cannot be carried out now is not sent: it would open the drawer later, with nobody beside it.
+  // Do not send a pulse that cannot be executed now, because it would open the drawer later while unattended.
   const pulse = async (talk: Conversation): Promise<DrawerOutcome> => {
     if ((await asking.recent(talk)) || (talk.known.tellsStatus && (await asking.next(talk)))) {
       await talk.send(drawerPulse.atOnce)

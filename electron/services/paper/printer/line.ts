@@ -6,11 +6,11 @@ import { platform } from '../../../platform/os'
 
 /** An open connection to a printer. */
 export interface PrinterConnection {
-  /** Whether anything can come back: a port is only written. */
+  /** Whether the printer can respond. Ports are write-only. */
   readonly isTwoWay: boolean
-  /** Sends `bytes` whole, behind everything sent before. Resolves when they have left this computer. */
+  /** Sends `bytes` in one piece, after everything sent before. Resolves when they have left this computer. */
   send(bytes: Uint8Array): Promise<void>
-  /** Hangs up behind what was sent. */
+  /** Closes the connection once all data has been sent. */
   close(): Promise<void>
 }
 
@@ -20,9 +20,10 @@ export interface LineListener {
 }
 
 /**
- * `off`: nobody is at the printer's address, or the printer hung up. `no-printer`: what answers there is no receipt
- * printer. `unconfirmed`: the printer got a whole job, and stopped confirming it. Of a printer of the system: it is
- * `gone` from the system's list, the system has `refused` the job, or this host `needs-desktop` to reach it.
+ * `off`: nothing responds at the printer's address, or the printer disconnected. `no-printer`: the device at that address
+ * is not a receipt printer. `unconfirmed`: the printer received a whole job but stopped confirming it. For a system
+ * printer, `gone`: it is no longer listed. `refused`: the system rejected the job. `needs-desktop`: only the desktop
+ * application can reach it.
  */
 export class PrinterFailure extends Error {
   override readonly name = 'PrinterFailure'
@@ -36,7 +37,7 @@ export class PrinterFailure extends Error {
 
 /** A printer on the local network answers within milliseconds. */
 const connectWithinMs = 3_000
-/** How long the next connection waits for the printer to close the last one. */
+/** How long a new connection waits for the printer to close the previous one. */
 const closeWithinMs = 300
 /** A connection that the printer does not close is dropped after this long. */
 const dropAfterMs = 2_000
@@ -75,7 +76,7 @@ async function networkLine(
 
 async function deviceLine(path: string): Promise<PrinterConnection> {
   const port = await platform.printers.openPort(path)
-  // One write after another, so that the drawer's pulse never lands inside a picture.
+  // Serialise writes, so that the drawer pulse never lands inside an image.
   let written = Promise.resolve()
   return {
     isTwoWay: false,

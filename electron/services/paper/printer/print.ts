@@ -3,44 +3,47 @@ import { type PrinterStatusPoller, askEveryMs } from './asking'
 import type { Conversation } from './conversation'
 import { PrinterFailure } from './line'
 
-/** Why a job waits. `slow`: the printer gives no reason, and confirms nothing. Only the system calls a printer `stopped` or `off`. */
+/**
+ * Why a job is waiting. `slow` means that the printer gives no reason and confirms nothing. Only system printers are
+ * reported as `stopped` or `off`.
+ */
 export type Delay = NonNullable<PrinterStatus['problem']> | 'slow' | 'stopped' | 'off'
 
 export interface PrintJob {
-  /** Each renders one piece of paper, for the printer's model as far as it is known. */
+  /** Each function renders one piece of paper, for the printer's model if known. */
   pieces: readonly ((model: string | undefined) => Promise<Uint8Array>)[]
-  /** The pieces depend on the model, so the printer is asked for it. */
+  /** Whether the pieces depend on the model, which must then be requested from the printer. */
   needsModel: boolean
   signal: AbortSignal
-  /** Called before the first byte of a piece leaves. A piece must not be sent unless this has recorded it. */
+  /** Called before the first byte of a piece is sent. The piece must not be sent until this has recorded it. */
   sending?(piece: number): Promise<void>
-  /** So many pieces are out of the printer, as far as can be known. */
+  /** Called with the number of pieces printed so far, as far as can be determined. */
   printed?(pieces: number): void
-  /** Called with the reason while the job waits, and without one when it goes on. */
+  /** Called with the reason while the job is waiting, and with undefined when it resumes. */
   delayed(delay: Delay | undefined): void
 }
 
-/** How long a printer may confirm nothing, without giving a reason. */
+/** Timeouts for a printer that stops confirming without giving a reason. */
 export const usualPatience = {
-  /** Then it is called slow. */
+  /** After this, the printer is reported as slow. */
   slowMs: 3_000,
-  /** Then it gets the rest of its job anyway, and the next job begins. */
+  /** After this, the rest of the job is sent anyway and the next job starts. */
   giveUpMs: 10_000,
-  /** The same for a printer that fell silent during the job. It may be waiting for paper with a full buffer. */
+  /** Like `giveUpMs`, for a printer that stopped responding during the job. It may be out of paper with a full buffer. */
   silentMs: 120_000,
 }
 export type PrinterTimeouts = typeof usualPatience
 
-/** How many pieces may be unconfirmed at once. Only these are in doubt after a failure. */
+/** How many pieces may be unconfirmed at a time. Only these have an unknown outcome after a failure. */
 const onTheWay = 2
-/** How long a silent printer is given to hang up or to protest, as a web server does after its first line. */
+/** How long to wait for a silent device to disconnect or send an error, as a web server does after the first line. */
 const protestMs = 300
 
 /**
- * Prints the pieces of a job one after another, and waits for the printer during a roll change. A piece is out when
- * the printer confirms its mark. If it confirms no marks, it must report no problem afterwards; if it says nothing at
- * all, it must take the bytes.
- * @throws PrinterFailure; the signal's reason when that aborts
+ * Prints the pieces of a job in order, and waits during a roll change. A piece counts as printed when the printer
+ * confirms its mark. Without marks, it is enough that the printer reports no problem afterwards. If the printer never
+ * responds, it is enough that it accepts the bytes.
+ * @throws PrinterFailure; the signal's reason if it aborts
  */
 export async function printOn(talk: Conversation, asking: PrinterStatusPoller, job: PrintJob, patience: PrinterTimeouts) {
   const { known } = talk
@@ -52,7 +55,7 @@ export async function printOn(talk: Conversation, asking: PrinterStatusPoller, j
   let presumed = 0
   const out = () => Math.max(presumed, talk.confirmed - markedBefore)
 
-  /** Waits until so many pieces are out. @returns false when the patience has run out */
+  /** Waits until this many pieces have been printed. @returns false on timeout */
   const untilOut = async (pieces: number): Promise<boolean> => {
     let since = performance.now()
     while (out() < pieces && (known.confirms || known.tellsStatus)) {
@@ -89,7 +92,7 @@ export async function printOn(talk: Conversation, asking: PrinterStatusPoller, j
   }
 }
 
-/** Waits until the printer has paper and is closed. At its first job, finds out what it can do. */
+/** Waits until the printer has paper and its cover is closed. On the first job, also detects its capabilities. */
 async function getReady(talk: Conversation, asking: PrinterStatusPoller, job: PrintJob): Promise<void> {
   let status = await asking.recent(talk)
   while (status?.problem) {

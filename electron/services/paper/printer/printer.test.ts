@@ -43,9 +43,9 @@ function print(printer: Printer, letters: string, signal = new AbortController()
 const paperOf = ({ sheets }: FakePrinter) => sheets.flatMap(({ lines }) => lines).join('')
 const gapsMs = ({ askedAt }: FakePrinter) => askedAt.slice(1).map((time, n) => time - (askedAt[n] ?? 0))
 
-// Time is the subject of these tests: a printer is asked once a second. So they wait side by side.
+// These tests depend on real time, because a printer is polled once a second, so they run concurrently.
 describe.concurrent('a printer', () => {
-  it('that confirms a dismissed job late has not confirmed the next one', async ({ expect }) => {
+  it('that confirms a dismissed job late is not taken to have confirmed the next one', async ({ expect }) => {
     await using own = await start({ cutMs: 800 })
     const { fake, printer } = own
     const dismissal = new AbortController()
@@ -62,7 +62,7 @@ describe.concurrent('a printer', () => {
   })
 
   it.for([false, true])(
-    'with paper for one of three has printed one, and opens the drawer at once (automatic status: %s)',
+    'with paper for one of three pieces prints one, and opens the drawer immediately (automatic status: %s)',
     async (hasAutomaticStatus, { expect }) => {
       await using own = await start({ hasAutomaticStatus })
       const { fake, printer } = own
@@ -79,14 +79,14 @@ describe.concurrent('a printer', () => {
     },
   )
 
-  it('is asked once a second over jobs, drawer and looks, and no job waits for that', async () => {
+  it('is polled once a second across jobs, drawer pulses and status checks, without delaying any job', async () => {
     await using own = await start()
     const { fake, printer } = own
     for (const letter of 'ABCDEFGHIJ') await Promise.all([printer.openDrawer(), print(printer, letter).done])
     expect(fake.askedAt.length).toBeLessThan(10)
     await printer.look()
     await printer.look()
-    // A busy machine may hand the printer one question late, so this counts over all of them.
+    // On a busy machine one request may reach the printer late, so check the average gap.
     expect(gapsMs(fake).reduce((sum, gap) => sum + gap) / gapsMs(fake).length).toBeGreaterThan(900)
     expect([paperOf(fake), fake.kicks]).toEqual(['ABCDEFGHIJ', 10])
   })
@@ -95,7 +95,7 @@ describe.concurrent('a printer', () => {
     [['marks'], 'opened'],
     [['real-time'], 'unconfirmed'],
     [['marks', 'real-time'], 'unconfirmed'],
-  ])('that lacks %j gets every job whole, and its drawer opens', async ([lacks, outcome], { expect }) => {
+  ])('that lacks %j receives every job in full, and its drawer opens', async ([lacks, outcome], { expect }) => {
     await using own = await start({ lacks })
     const { fake, printer } = own
     expect(await printer.openDrawer()).toBe(outcome)
@@ -107,7 +107,7 @@ describe.concurrent('a printer', () => {
     expect([paperOf(fake), fake.kicks]).toEqual(['ABCD', 1])
   })
 
-  it('without marks is still waited for when its paper ends', async ({ expect }) => {
+  it('without marks still holds the job when it runs out of paper', async ({ expect }) => {
     await using own = await start({ lacks: ['marks'] })
     own.fake.becomeAfter(1, 'out-of-paper')
     const { seen, done } = print(own.printer, 'ABC')
@@ -116,7 +116,7 @@ describe.concurrent('a printer', () => {
     expect([await done, paperOf(own.fake)]).toEqual([undefined, 'ABC'])
   })
 
-  it('that stops confirming gets the rest of its job, which is in doubt, and then the next job', async () => {
+  it('that stops confirming receives the rest of its job, with an unknown outcome, and then the next job', async () => {
     await using own = await start({}, { ...usualPatience, giveUpMs: 1_000 })
     await own.fake.become('stuck-after-one')
     const { seen, done } = print(own.printer, 'ABCDE')
@@ -125,7 +125,7 @@ describe.concurrent('a printer', () => {
     expect([await print(own.printer, 'F').done, paperOf(own.fake)]).toEqual([undefined, 'ABCDEF'])
   })
 
-  it('whose buffer is full leaves the drawer shut, says so, and does not open it later', async () => {
+  it('whose buffer is full leaves the drawer shut, reports this, and does not open it later', async () => {
     await using own = await start({ bufferCommands: 1 })
     const { fake, printer } = own
     fake.becomeAfter(0, 'out-of-paper')
@@ -136,7 +136,7 @@ describe.concurrent('a printer', () => {
     expect([await done, paperOf(fake), fake.kicks]).toEqual([undefined, 'A', 0])
   })
 
-  it('that serves another computer leaves the drawer shut, and prints the job afterwards', async () => {
+  it('that is busy with another computer leaves the drawer shut, and prints the job afterwards', async () => {
     await using own = await start()
     const { fake, printer } = own
     await print(printer, 'A').done
@@ -150,7 +150,7 @@ describe.concurrent('a printer', () => {
     expect([await done, paperOf(fake), fake.kicks]).toEqual([undefined, 'AB', 0])
   })
 
-  it.for<Make>([{}, { lacks: ['marks'] }])('tells that its paper is low: %j', async (make, { expect }) => {
+  it.for<Make>([{}, { lacks: ['marks'] }])('reports that its paper is low: %j', async (make, { expect }) => {
     await using own = await start(make)
     await own.fake.become('paper-low')
     expect([await own.printer.look(), own.printer.paperLow]).toEqual([undefined, true])
@@ -159,7 +159,7 @@ describe.concurrent('a printer', () => {
   it.for<[Make, number]>([
     [{}, 1],
     [{ lacks: ['marks', 'real-time'] }, 0],
-  ])('that is switched off in its second ticket fails the job: %j', async ([make, printed], { expect }) => {
+  ])('that is switched off during its second ticket fails the job: %j', async ([make, printed], { expect }) => {
     await using own = await start(make)
     own.fake.becomeAfter(1, 'off')
     const { seen, done } = print(own.printer, 'ABC')
@@ -167,7 +167,7 @@ describe.concurrent('a printer', () => {
     expect(await own.printer.openDrawer()).toBe('shut')
   })
 
-  it('that answers with rubbish gets no paper, and none of the rubbish confirms a piece', async () => {
+  it('that responds with garbage is sent no print data, and the garbage never confirms a piece', async () => {
     await using own = await start()
     const { fake, printer } = own
     fake.becomeAfter(0, 'garbled')
@@ -186,7 +186,7 @@ describe.concurrent('a printer', () => {
   it.for<[string, () => Server]>([
     ['at once', () => createWebServer()],
     ['after the first line', answersAfterALine],
-  ])('is not a web server that answers %s', async ([, serve], { expect }) => {
+  ])('is distinguished from a web server that responds %s', async ([, serve], { expect }) => {
     const server = serve()
     await once(server.listen(0, '127.0.0.1'), 'listening')
     try {
@@ -200,7 +200,7 @@ describe.concurrent('a printer', () => {
   })
 })
 
-it('takes an ordinary file at a device’s path for a printer that is off', async () => {
+it('treats a regular file at the device path as a printer that is off', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-device-'))
   try {
     const path = join(folder, 'lp0')
@@ -226,7 +226,7 @@ it.skipIf(process.platform !== 'linux')(
 )
 
 it.skipIf(process.platform === 'win32')(
-  'sends no pulse to a device file that has stopped taking bytes (a named pipe, which Windows lacks)',
+  'sends no pulse to a device file that has stopped accepting bytes (a named pipe, which Windows lacks)',
   async () => {
     const folder = await mkdtemp(join(tmpdir(), 'box-office-device-'))
     const path = join(folder, 'lp0')

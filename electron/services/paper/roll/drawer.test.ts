@@ -129,7 +129,7 @@ const sectionsOf = (subject: DocumentSubject) =>
     ]),
   )
 
-it('gives a price one line, also if it was sold before and after a postponement', () => {
+it('prints one line per price, even if it was sold both before and after a postponement', () => {
   const tickets = [
     ...euros.tickets,
     { eventId: 'salt', priceType: 'adult', way: 'sold' as const, isAdvance: true, ...of(1, 30_00) },
@@ -140,14 +140,14 @@ it('gives a price one line, also if it was sold before and after a postponement'
   )
 })
 
-it('does not call money due that was paid back', () => {
+it('does not show a paid refund as due', () => {
   const report = { ...closing.report, sections: [{ ...euros, heldMinor: -66_00 }] }
   expect(sectionsOf({ is: 'z', closing: { ...closing, report } }).Sales).toContain(
     'Refunds due and deposits, net −€66.00',
   )
 })
 
-it('shows refunds apart, gift cards as a debt, the day against advance sales, and every count', () => {
+it('shows refunds separately, gift cards as a liability, same-day versus advance sales, and every count', () => {
   expect(sectionsOf(z)).toMatchObject({
     'Payments taken': ['20 Card €1,200.00', '30 Cash €900.00', '1 Gift card €40.00', 'Total €2,140.00'],
     'Refunds paid': ['1 Cash −€30.00'],
@@ -218,7 +218,7 @@ it('gives each currency its own sections', () => {
   })
 })
 
-it('leaves out of a blind X report every amount from which the cash would follow', () => {
+it('omits from a blind X report every amount that would reveal the expected cash', () => {
   const interim = { ...closing, shift: { ...closing.shift, counts: [] }, report: blinded(closing.report) }
   const amounts = JSON.stringify(sectionsOf({ is: 'x', interim })).match(/€[\d,.]+/g)
   expect(amounts).toEqual(['€1,200.00', '€40.00', '€1,240.00', '€150.00', '€500.00'])
@@ -247,7 +247,7 @@ const others: DocumentSubject[] = [
   },
 ]
 
-it.each([58, 80, '80/42'] as const)('fits every paper on a roll of %s and shortens nothing', async width => {
+it.each([58, 80, '80/42'] as const)('fits every document on a roll of %s without truncating anything', async width => {
   for (const subject of [z, ...others])
     for (const language of ['en', 'de'] as const) {
       const roll = createPaper(rollWidth[width].dots)

@@ -6,7 +6,7 @@ import { rollWidth } from './width'
 /** Half a hash, which fits the narrowest roll. */
 const codeLetters = /.{1,32}/g
 
-/** An X or Z report, a provisional count or a slip for the roll. A copy says so at both ends. */
+/** An X or Z report, a provisional count or a slip for the roll. A copy is marked at both ends. */
 export async function rollDrawerPaper(roll: Roll, paper: HeadedDocument): Promise<void> {
   const { venue, copy } = paper
   const print = (line: DocumentLine) => rollLine(roll, line)
@@ -33,7 +33,7 @@ export async function rollDrawerPaper(roll: Roll, paper: HeadedDocument): Promis
   if (copy) await roll.banner(copy)
 }
 
-/** Nothing is shortened: a label that leaves no room for its value gets lines of its own. */
+/** Nothing is truncated: a label that leaves no room for its value gets its own lines. */
 export async function rollLine(roll: Roll, { label, count, value = '', look }: DocumentLine) {
   const style = { bold: look === 'head' || look === 'sum' }
   if (look === 'code') {

@@ -57,7 +57,7 @@ const order: Order = {
 const ticket = (more: Partial<TicketLine> = {}) =>
   ticketPaper(order, line(more), { venue, event: {}, signer })
 
-/** What comes out of a printer that gets these bytes. It must fit, and hide no real-time command. */
+/** The printer's output for these bytes. Asserts that it fits and contains no hidden real-time command. */
 function printed(bytes: Uint8Array, widthMm: RollWidth) {
   const paper = createPaper(rollWidth[widthMm].dots)
   const [sheet, ...more] = createDecoder()
@@ -69,7 +69,7 @@ function printed(bytes: Uint8Array, widthMm: RollWidth) {
   return sheet
 }
 
-it('dots that spell a real-time command get one more dot', () => {
+it('dots that form a real-time command get one extra dot', () => {
   const dots = Uint8Array.of(0x10, 0x10, 0x14, 1, 0, 1, 0x10, 0x04, 2, 0x10, 0x05, 2, 0x10)
   expect(createRealTimeDecoder().take(dots)).toHaveLength(2)
   expect([...withoutRealTimeCommands(dots)]).toEqual([
@@ -78,7 +78,7 @@ it('dots that spell a real-time command get one more dot', () => {
 })
 
 describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
-  it('a ticket says its seat in large letters, and its code verifies', async () => {
+  it('a ticket shows its seat in large type, and its code verifies', async () => {
     const sheet = printed(await rollTicket(ticket(), width), width)
     const all = sheet.lines.join('\n')
     for (const said of ['THÉÂTRE AURORA', 'Friday 27 November 2026', 'T03-000123', '€68.00'])
@@ -88,13 +88,13 @@ describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
     expect(sheet.pictures).toBe(0)
   })
 
-  it('a ticket names its door, and why the view is restricted', async () => {
+  it('a ticket shows its door, and why the view is restricted', async () => {
     const paper = ticket({ door: '2', seatKind: 'restricted-view', viewNote: 'pillar' })
     const all = printed(await rollTicket(paper, width), width).lines.join('\n')
     expect(all).toMatch(/Stalls.*F +9.*Door 2.*Restricted view: pillar/s)
   })
 
-  it('never shortens a row or a seat', async () => {
+  it('never truncates a row or a seat', async () => {
     const sheet = printed(
       await rollTicket(ticket({ placeLabel: 'Row BALCONY-LEFT, seat 100000-LOWER' }), width),
       width,
@@ -102,7 +102,7 @@ describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
     expect(sheet.lines.join('\n')).toMatch(/BALCONY-LEFT +100000-LOWER/)
   })
 
-  it('a reprint says so', async () => {
+  it('a reprint is marked as one', async () => {
     const sheet = printed(await rollTicket(ticket({ issue: 2 }), width), width)
     expect(sheet.lines.join('\n')).toContain('REPRINT 2')
     expect(verifyTicket(sheet.code ?? '', keysOf)).toMatchObject({ ticket: { issue: 2 } })
@@ -113,13 +113,13 @@ describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
     ['Arabic', 'ليلة الموسيقى العربية'],
     ['emoji', 'Party 🎉👩‍👩‍👧‍👦 Night'],
     ['ten thousand letters', 'Łódź 🎭 '.repeat(1_250)],
-  ])('what it has no letters for is a picture: %s', async (_, name) => {
+  ])('text that the printer has no characters for is printed as an image: %s', async (_, name) => {
     const sheet = printed(await rollTicket(ticket({ eventName: name, priceName: name }), width), width)
     expect(sheet.pictures).toBe(2)
     expect(verifyTicket(sheet.code ?? '', keysOf).outcome).toBe('genuine')
   })
 
-  it('a name of ten thousand letters takes six lines, and no command in it is one', async () => {
+  it('a name of ten thousand letters takes six lines, and no command in it is executed', async () => {
     const sheet = printed(
       await rollTicket(ticket({ eventName: '\u001d\u0056\u0000Long '.repeat(2_000) }), width),
       width,
@@ -128,13 +128,13 @@ describe.each([58, 80, '80/42'] as const)('on a roll of %s mm', width => {
     expect(sheet.lines.every(text => text.length <= rollWidth[width].columns)).toBe(true)
   })
 
-  it('a receipt has its sums at the end of their lines and the order’s number for a scanner', async () => {
+  it('a receipt has right-aligned amounts and a scannable order number', async () => {
     const sheet = printed(await rollBytes({ is: 'bill', paper: receiptPaper(order, venue) }, width), width)
     expect(sheet.code).toBe('T03-000123')
     expect(sheet.lines.find(text => text.startsWith('1 × Le nozze'))).toMatch(/€68\.00$/)
   })
 
-  it('a test page shows letters, pictures and a code', async () => {
+  it('a test page shows text, images and a code', async () => {
     const sheet = printed(await rollBytes({ is: 'test', paper: venue }, width), width)
     expect(sheet.pictures).toBe(1)
     expect(sheet.code).toBe('Printer test')

@@ -10,7 +10,7 @@ import { rollDrawerPaper, rollLine } from './drawer'
 import { createRoll, type Roll } from './roll'
 import { type RollWidth, rollWidth } from './width'
 
-/** A piece of paper in ESC/POS, up to its cut. Nothing gives no bytes. */
+/** Encodes a piece of paper in ESC/POS, up to its cut. Returns no bytes for undefined. */
 export async function rollBytes(printable: Printable | undefined, width: RollWidth): Promise<Uint8Array> {
   if (!printable) return new Uint8Array()
   const roll = createRoll(width)
@@ -18,7 +18,7 @@ export async function rollBytes(printable: Printable | undefined, width: RollWid
   return roll.cut()
 }
 
-/** Puts a piece of paper on a roll. A training's begins with its mark. */
+/** Lays out a piece of paper on a roll. In training mode, it starts with the training mark. */
 export async function layOut(roll: Roll, { is, paper }: Printable): Promise<void> {
   if (is === 'test') return rollTest(roll, paper)
   if (is === 'lines') {
@@ -34,7 +34,7 @@ export async function layOut(roll: Roll, { is, paper }: Printable): Promise<void
   return is === 'bill' ? rollBill(roll, paper) : rollDrawerPaper(roll, paper)
 }
 
-/** A ticket for the roll, its seat in the largest letters. */
+/** A ticket for the roll, with its seat in the largest type. */
 async function rollTicket(roll: Roll, paper: TicketDocument): Promise<void> {
   const { text, forDoor } = wordingOf(paper.venue)
   const { venue, seat, areaName, placeLabel, issue } = paper
@@ -78,7 +78,7 @@ async function rollTicket(roll: Roll, paper: TicketDocument): Promise<void> {
   await roll.text(footOf(paper), { align: 'center' }, 3)
 }
 
-/** The largest size at which row and seat each fit half the width. A seat is never shortened. */
+/** The largest size at which row and seat each fit half the width. A seat is never truncated. */
 function largest({ row, seat }: { row: string; seat: string }, width: RollWidth): 1 | 2 | 3 | 4 {
   const half = rollWidth[width].columns / 2
   return ([4, 3, 2] as const).find(size => Math.max(row.length, seat.length) * size < half) ?? 1
@@ -144,7 +144,7 @@ async function rollGift(roll: Roll, paper: GiftCardDocument): Promise<void> {
   if (venue.address) await roll.text(venue.address, { align: 'center' }, 2)
 }
 
-/** The test page with which a manager checks a printer's setup. */
+/** The test page that a manager uses to check a printer's setup. */
 async function rollTest(roll: Roll, venue: DocumentVenue): Promise<void> {
   const { text } = wordingOf(venue)
   await roll.text(venue.name, { bold: true, align: 'center' })

@@ -6,19 +6,22 @@ import { withoutRealTimeCommands } from './real-time'
 import { type RollWidth, rollWidth } from './width'
 
 export interface RollStyle {
-  /** How many times as large as the printer's own letters. */
+  /** A multiple of the printer's built-in font size. */
   size?: 1 | 2 | 3 | 4 | 5 | 6
   bold?: boolean
   align?: 'left' | 'center' | 'right'
   invert?: boolean
 }
 
-/** A printer's own letters: Windows-1252, the one page of Western letters and `€` that nearly all of them have. */
+/**
+ * The printer's built-in characters: Windows-1252, the only code page with Western letters and `€` that nearly all
+ * printers support.
+ */
 const ownLetters = new Set('€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ')
 for (let code = 0x20; code < 0x7f; code++) ownLetters.add(String.fromCharCode(code))
 for (let code = 0xa1; code <= 0xff; code++) ownLetters.add(String.fromCharCode(code))
 const isOwn = (text: string) => [...text].every(letter => ownLetters.has(letter))
-/** One line, with the minus that every printer has. */
+/** Converts to a single line, using the ASCII minus that every printer has. */
 const ownForm = (text: string) => plain(text).replaceAll('−', '-')
 const lettersIn = (text: string) => text.length
 /** The height of one line in the printer's own font. */
@@ -33,29 +36,26 @@ export interface RollField {
 /** What is printed on a roll, from its top to the cut. */
 export interface Roll {
   readonly width: RollWidth
-  /** It has neither the printer's letters nor its cut. */
+  /** Set if the roll is drawn as graphics, without the printer's built-in font or cut command. */
   readonly isDrawn?: true
   /** Prints a text on at most `most` lines (default: one). */
   text(text: string, style?: RollStyle, most?: number): Promise<void>
-  /** A line that is laid out with spaces, which it keeps. A letter that the printer lacks becomes `?`. */
+  /** Prints a preformatted line, preserving its spaces. Characters that the printer lacks become `?`. */
   laidOut(line: string): void
-  /** A line in white on black, all across the paper. */
+  /** A full-width line in white on black. */
   banner(text: string): Promise<void>
-  /** Two values in large letters, each in its half of the paper under its name. */
+  /** Two values in large type, each under its label in one half of the paper. */
   fields(left: RollField, right: RollField, size: RollStyle['size']): Promise<void>
-  /** A name and a figure at the two ends of a line. */
+  /** A label and a figure at opposite ends of a line. */
   pair(name: string, figure: string, style?: RollStyle): Promise<void>
   rule(): void
   space(): void
   code(text: string, module?: number): void
 }
 
-/**
- * A roll in ESC/POS. Texts that the printer has the letters for are sent as text; a line with any other letter goes as a
- * picture of itself.
- */
+/** A roll in ESC/POS. Lines that use only the printer's built-in characters are sent as text, and all others as images. */
 interface SpokenRoll extends Roll {
-  /** Cuts. @returns everything, ready for the printer. */
+  /** Cuts the paper. @returns all the bytes, ready for the printer */
   cut(): Uint8Array
 }
 
@@ -91,7 +91,7 @@ export function createRoll(width: RollWidth): SpokenRoll {
     encoder.image(image, width, height, 'threshold', 140)
   }
 
-  /** Text in the middle of so many columns. */
+  /** Centres text in the given number of columns. */
   const centred = (text: string, across: number) => {
     const before = Math.max(0, Math.floor((across - text.length) / 2))
     return (' '.repeat(before) + text).padEnd(across)
@@ -130,7 +130,7 @@ export function createRoll(width: RollWidth): SpokenRoll {
       }
       const indent = (text: string) => Math.max(0, Math.floor((half - text.length) / 2))
       const [from, then] = [indent(one), half + indent(other)]
-      // A name in two languages begins further left, so that it stays in its half.
+      // A bilingual label starts further left, so that it stays in its half.
       const startOf = (at: number, name: string, end: number) =>
         Math.max(0, Math.min(at * size, end - name.length))
       const first = ' '.repeat(startOf(from, left.name, columns / 2 - 1)) + left.name

@@ -1,6 +1,6 @@
 import type { PrinterSettings } from '#shared/paper/printer'
 
-/** What fits across the paper: letters of the printer's own font, and its dots without the margins. */
+/** The printable width, in built-in font characters and in dots, excluding the margins. */
 export const rollWidth = {
   58: { paperMm: 58, columns: 32, dots: 384, codeModule: 6 },
   80: { paperMm: 80, columns: 48, dots: 576, codeModule: 7 },
@@ -10,10 +10,10 @@ export const rollWidth = {
 /** The paper's width. `80/42` is 80 mm in a printer with larger dots, which has only 42 columns. */
 export type RollWidth = keyof typeof rollWidth
 
-/** Epson's printers with 180 dots to the inch, where most others have 203. */
+/** Epson printers with 180 dpi; most others have 203 dpi. */
 const with42Columns = /^TM-(T88|T70)/
 
-/** Whether the settings leave the columns to the printer's model. */
+/** Whether the number of columns depends on the printer's model because the settings do not specify it. */
 export const needsModel = ({ widthMm, columns }: PrinterSettings) => widthMm === 80 && columns === undefined
 
 export function widthOf({ widthMm, columns }: PrinterSettings, model = ''): RollWidth {

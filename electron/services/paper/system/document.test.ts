@@ -42,7 +42,7 @@ const ticket: Printable = { is: 'ticket', paper }
 const print = async (papers: Printable[], on: SystemPaper) =>
   printedPages(await (await documentOf(papers, on)).pdf())
 
-describe.skipIf(spawnSync('pdftotext', ['-v']).error)('a printer of the system (needs Poppler)', () => {
+describe.skipIf(spawnSync('pdftotext', ['-v']).error)('a system printer (needs Poppler)', () => {
   it.each<[SystemPaper, number]>([
     [{ kind: 'stock', widthMm: 50, heightMm: 85 }, 50],
     [{ kind: 'stock', widthMm: 152, heightMm: 82 }, 152],
@@ -55,7 +55,7 @@ describe.skipIf(spawnSync('pdftotext', ['-v']).error)('a printer of the system (
       expect(pages[0]?.text).toContain(words)
   })
 
-  it('breaks a long paper into pages that a driver takes, and loses no line', async () => {
+  it('splits a long document into pages that a driver accepts, without losing a line', async () => {
     const lines = Array.from({ length: 100 }, (_, n) => `${n + 100}`)
     const pages = await print([{ is: 'lines', paper: lines }], { kind: 'roll', widthMm: 58 })
     expect(pages.map(({ sizeMm }) => sizeMm[1] < 200)).toEqual([true, true])

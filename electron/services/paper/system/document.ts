@@ -7,7 +7,7 @@ import type { Printable } from '../printable'
 import type { SystemDocument } from './host'
 import { onRoll, onSheets, onStock } from './layouts'
 
-/** Lays out one job of the system: several tickets and gift cards on stock or sheets, or any one paper. */
+/** Lays out one system print job: several tickets and gift cards on stock or sheets, or any single document. */
 export async function documentOf(papers: readonly Printable[], paper: SystemPaper): Promise<SystemDocument> {
   await loadCanvas(JSON.stringify(papers))
   const { widthMm, heightMm, draw } = await (paper.kind === 'roll'
@@ -20,7 +20,7 @@ export async function documentOf(papers: readonly Printable[], paper: SystemPape
   return { title, widthMm, heightMm, pdf: () => pdfOf(pages), html: () => htmlOf(pages) }
 }
 
-/** The system shows a job's title to everybody at the computer, and keeps it. So it has a number, and no name. */
+/** The system keeps a job's title and shows it to every user of the computer, so use a number rather than a name. */
 function numberOf(first: Printable | undefined): string {
   if (first?.is === 'ticket' || first?.is === 'gift') return first.paper.orderNumber
   return first?.is === 'bill' || first?.is === 'drawer' ? first.paper.number : ''

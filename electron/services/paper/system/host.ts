@@ -1,8 +1,8 @@
 import type { PrintQueue, QueuedJob } from '../../../platform/os/model'
 
-/** Pages of one size, in the two forms that systems take. */
+/** Pages of one size, in the two formats that operating systems accept. */
 export interface SystemDocument {
-  /** Stands in the system's list of jobs. */
+  /** Shown in the system's print queue. */
   title: string
   widthMm: number
   heightMm: number
@@ -13,6 +13,6 @@ export interface SystemDocument {
 /** Prints pages through the drivers of installed printers. Only the desktop host can do that. */
 export interface SystemPrinters {
   list(): Promise<PrintQueue[]>
-  /** Hands a document to the system, without a dialog. @throws if the system does not take it; the signal's reason */
+  /** Submits a document to the system without showing a dialog. @throws if the system rejects it; the signal's abort reason */
   print(name: string, document: SystemDocument, signal: AbortSignal): Promise<QueuedJob>
 }

@@ -11,7 +11,7 @@ import { rollWidth } from '../roll/width'
 
 type PaperOfKind<Kind> = Extract<SystemPaper, { kind: Kind }>
 
-/** What is drawn on pages of a size, in points. */
+/** A drawing, in points, and the size of its pages. */
 interface PrintLayout {
   widthMm: number
   heightMm: number
@@ -19,10 +19,10 @@ interface PrintLayout {
 }
 
 const sheetsMm = { A4: { widthMm: 210, heightMm: 297 }, Letter: { widthMm: 215.9, heightMm: 279.4 } }
-/** Office printers leave the edge of a sheet white. */
+/** Office printers cannot print on the edge of a sheet. */
 const edgeMm = 5
 const dotsInMm = 8
-/** A longer paper goes on several pages, because many drivers of roll printers take none longer than A4. */
+/** Longer documents are split into pages, because many roll printer drivers accept nothing longer than A4. */
 const longestMm = 290
 
 const ticketsIn = (papers: readonly Printable[]) =>
@@ -39,7 +39,7 @@ const placed =
       return pen
     })
 
-/** The page is as wide as the printer's head: 72 mm on a roll of 80, and 48 mm on one of 58. */
+/** The page is as wide as the print head: 72 mm on an 80 mm roll, and 48 mm on a 58 mm roll. */
 export async function onRoll(papers: readonly Printable[], { widthMm }: PaperOfKind<'roll'>): Promise<PrintLayout> {
   const roll = await drawnRoll(widthMm)
   for (const paper of papers) await layOut(roll, paper)
@@ -47,13 +47,13 @@ export async function onRoll(papers: readonly Printable[], { widthMm }: PaperOfK
   const pageMm = rollWidth[widthMm].dots / dotsInMm
   return {
     widthMm: pageMm,
-    // A driver would turn a page that is wider than long.
+    // A driver would rotate a page that is wider than it is long.
     heightMm: Math.max(pageMm + 1, Math.ceil(heightDots / dotsInMm)),
     draw: placed(draw, 0, 0, pointsInMm / dotsInMm),
   }
 }
 
-/** One ticket a page, along the longer side. */
+/** One ticket per page, along the longer side. */
 export async function onStock(
   papers: readonly Printable[],
   { widthMm, heightMm }: PaperOfKind<'stock'>,
@@ -69,7 +69,7 @@ export async function onStock(
   return { widthMm, heightMm, draw }
 }
 
-/** The pages of the PDFs, a little smaller. What has no such page is printed as on a roll. */
+/** The same pages as the PDFs, slightly reduced. Documents without a PDF layout use the roll layout. */
 export async function onSheets(papers: readonly Printable[], { size }: PaperOfKind<'sheet'>): Promise<PrintLayout> {
   const { widthMm, heightMm } = sheetsMm[size]
   const [first] = papers

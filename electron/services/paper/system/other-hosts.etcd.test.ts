@@ -16,7 +16,7 @@ const systemPrinter = {
   printsReceipt: true,
 } as const
 
-it('a host without the system’s printers says so, keeps the tickets, and goes on with the roll printer', async () => {
+it('a host without system printers reports this, keeps the tickets, and continues with the roll printer', async () => {
   await using till = await startPrintingTill()
   const { page, printer } = till
   vi.stubEnv('CUPS_SERVER', join(till.dataDir, 'no-server'))
@@ -32,7 +32,7 @@ it('a host without the system’s printers says so, keeps the tickets, and goes 
   const receipt = { orderId: order.orderId }
   await expect(page.paper.printReceipt(receipt)).rejects.toMatchObject({ code: 'NO_PRINTER' })
 
-  // The roll printer beside it takes the receipts.
+  // The additional roll printer prints the receipts.
   await page.paper.setPrinter({ operationId: newId(), printer: settingsFor(printer.port), systemPrinter })
   await page.paper.printReceipt(receipt)
   await printer.printed(1)

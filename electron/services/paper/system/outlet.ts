@@ -6,7 +6,10 @@ import { documentOf } from './document'
 import type { SystemPrinters } from './host'
 import { followQueue, piecesInJob } from './queue'
 
-/** An installed printer that gets pages through its driver. A piece is out when the system says that its job is printed. */
+/**
+ * An installed printer that receives pages through its driver. A piece counts as printed when the system reports its job
+ * as printed.
+ */
 export function systemOutlet(
   { name, paper }: InstalledPrinter,
   { printers: host, log }: { printers?: SystemPrinters | undefined; log: Log },
@@ -24,7 +27,7 @@ export function systemOutlet(
   const find = async () => (await printers().list().catch(warn))?.find(one => one.name === name) ?? 'gone'
   const queue = followQueue({ find, log, onLabel })
 
-  /** Each paper on a roll is a job of its own, because drivers cut after a job. */
+  /** On a roll, each piece is a separate job, because drivers cut after each job. */
   const nextJob = (pieces: readonly PrintItem[]) => {
     const tickets = paper.kind === 'roll' ? [] : pieces.filter(({ on }) => on === 'tickets')
     return pieces.slice(0, Math.min(tickets.length, piecesInJob) || 1)

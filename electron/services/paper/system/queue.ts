@@ -5,22 +5,22 @@ import type { PrintHooks } from '../printable'
 import { PrinterFailure } from '../printer'
 import type { Delay } from '../printer/print'
 
-/** How many pieces make one job of the system at most. Only these are in doubt after a failure. */
+/** The maximum number of pieces in one system job. Only these have an unknown outcome after a failure. */
 export const piecesInJob = 12
-/** The pause between two questions about a job begins at an eighth of this, and doubles. */
+/** The polling interval for a job starts at an eighth of this, and doubles. */
 const askEveryMs = 1_000
 /** An office printer may take this long to wake up. */
 const slowMs = 20_000
 
 type Hooks = Pick<PrintHooks, 'signal' | 'delayed'>
 
-/** A print queue of the system. A job stays in it only for as long as the till follows that job. */
+/** A system print queue. A job stays queued only for as long as the till is tracking it. */
 export interface FollowedQueue {
-  /** What keeps it from printing. @throws PrinterFailure if it is gone, or takes no jobs */
+  /** Checks whether anything prevents printing. @throws PrinterFailure if the queue is gone or is rejecting jobs */
   look(): Promise<Delay | undefined>
-  /** Waits while it is paused or offline. In the system, a job would come out whenever somebody resumes the printer. */
+  /** Waits while the queue is paused or offline. A job submitted now would print whenever someone resumed the printer. */
   getReady(hooks: Hooks): Promise<void>
-  /** Submits a job, and waits until it is printed. Otherwise takes it back. @throws PrinterFailure; the signal's reason */
+  /** Submits a job and waits until it is printed, cancelling it on failure. @throws PrinterFailure; the signal's abort reason */
   print(submit: () => Promise<QueuedJob>, hooks: Hooks): Promise<void>
 }
 
@@ -42,7 +42,7 @@ export function followQueue(options: {
   async function delayOf(state: JobState): Promise<Delay | undefined> {
     const queue = await find()
     const problem = typeof queue === 'string' ? undefined : queue.problem
-    // A queue that takes no new jobs still prints those that it has.
+    // A queue that rejects new jobs still prints its existing ones.
     if (problem && problem !== 'refused') return problem
     return (['stopped', 'off', 'out-of-paper', 'fault'] as const).find(delay => delay === state)
   }
@@ -52,7 +52,8 @@ export function followQueue(options: {
     let wasStuck = false
     for (let waitMs = askEveryMs / 8; ; waitMs = Math.min(askEveryMs, waitMs * 2)) {
       const state = await job.state()
-      // A job that has left no trace was printed, unless somebody had a reason to delete it, or deleted its queue.
+      // Assume that a vanished job was printed, unless it was stuck (so someone may have deleted it) or its queue was
+      // deleted.
       if (state === 'printed' || (state === 'gone' && !wasStuck && !(await look()))) return delayed(undefined)
       if (state === 'gone' || state === 'cancelled' || state === 'unknown')
         throw new Error(`the job is ${state}`)
@@ -80,7 +81,7 @@ export function followQueue(options: {
         job = await submit()
         await untilPrinted(job, hooks)
       } catch (err) {
-        // The cashier decides about this paper now, so the system must not print it later.
+        // The cashier now decides what happens to this job, so the system must not print it later.
         await job?.cancel().catch(() => {})
         hooks.signal.throwIfAborted()
         log.warn(

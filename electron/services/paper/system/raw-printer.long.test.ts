@@ -23,7 +23,7 @@ async function startTillWithQueue() {
     cups,
     page,
     sell: async (...slots: number[]) => (await sellSeats(page, ...slots)).order.orderId,
-    /** All that the printer has got, once it has got so many jobs: the drawer's pulses, and the seats of each job. */
+    /** Waits for this many jobs, then returns everything the printer received: the drawer pulses and each job's seats. */
     async received(count: number) {
       const jobs = await cups.printed(count)
       return Promise.all(jobs.map(({ bytes }) => (bytes.equals(pulse) ? 'pulse' : seatsIn(bytes))))
@@ -40,7 +40,7 @@ afterEach(() => void vi.unstubAllEnvs())
 describe.skipIf(withoutCups)(
   `a receipt printer behind a CUPS queue (${withoutCups ?? 'without Electron'})`,
   () => {
-    it('is listed, opens the drawer ahead of the tickets, and gets the bytes that a network printer gets', async () => {
+    it('is listed, opens the drawer before the tickets, and receives the same bytes as a network printer', async () => {
       await using till = await startTillWithQueue()
       const { page, cups } = till
       expect((await page.paper.systemPrinters({})).queues).toEqual([
@@ -52,7 +52,7 @@ describe.skipIf(withoutCups)(
       expect(await openDrawer(page)).toBe('unconfirmed')
       expect((await till.received(3))[2]).toBe('pulse')
 
-      // All receipts after the original are equal.
+      // All copies after the original receipt are identical.
       await printReceipt(page, orderId)
       const expected = await receiptOverNetwork(page, orderId)
       await printAt(page, queue)
@@ -60,7 +60,7 @@ describe.skipIf(withoutCups)(
       expect((await cups.printed(5))[4]?.bytes).toEqual(expected)
     })
 
-    it('keeps the tickets while it is paused, and prints neither a dismissed one nor a pulse afterwards', async () => {
+    it('holds the tickets while it is paused, and sends neither a dismissed ticket nor a pulse afterwards', async () => {
       await using till = await startTillWithQueue()
       const { page, cups } = till
       await cups.admin('cupsdisable', 'Roll')
@@ -75,7 +75,7 @@ describe.skipIf(withoutCups)(
       expect(await till.received(1)).toEqual([['A 2']])
     })
 
-    it('takes back a pulse that a printer without paper does not accept', async () => {
+    it('cancels a pulse that a printer without paper does not accept', async () => {
       await using till = await startTillWithQueue()
       const { page, cups } = till
       await cups.become('empty')
@@ -87,7 +87,7 @@ describe.skipIf(withoutCups)(
       expect(await till.received(1)).toEqual([['A 1']])
     })
 
-    it('never counts a ticket as printed when the queue is deleted, before the sale or with the job in it', async () => {
+    it('never counts a ticket as printed when the queue is deleted, either before the sale or while the job is queued', async () => {
       await using till = await startTillWithQueue()
       const { page, cups } = till
       await cups.become('empty')

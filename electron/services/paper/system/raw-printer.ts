@@ -7,10 +7,10 @@ import { drawerPulse } from '../printer/commands'
 import { followQueue, piecesInJob } from './queue'
 
 const title = 'TickETCD Box Office'
-/** A pulse that has not left the queue by then is taken back: it would open the drawer with nobody beside it. */
+/** A pulse still queued after this time is cancelled, because it would open the drawer while unattended. */
 const pulseWithinMs = 10_000
 
-/** A roll printer behind a print queue, which passes ESC/POS on unchanged. Only the queue says how it is doing. */
+/** A roll printer behind a print queue that passes ESC/POS through unchanged. Its status comes only from the queue. */
 export function createRawPrinter(name: string, log: Log, onLabel: (label: string) => void): Printer {
   const { printers } = platform
   const queue = followQueue({ find: () => printers.queue(name), log, onLabel })
@@ -37,7 +37,7 @@ export function createRawPrinter(name: string, log: Log, onLabel: (label: string
       })
       return 'unconfirmed'
     } catch (error) {
-      // Some printers keep a job open for seconds after they have carried it out.
+      // Some printers keep a job open for several seconds after executing it.
       return hasStarted && !(error instanceof PrinterFailure) ? 'unconfirmed' : 'shut'
     }
   }
@@ -58,7 +58,7 @@ export function createRawPrinter(name: string, log: Log, onLabel: (label: string
         await queue.getReady(job)
         const next = pieces.slice(out, out + piecesInJob)
         const bytes = Buffer.concat(await Promise.all(next.map(piece => piece(undefined))))
-        // The drawer opens ahead of the paper.
+        // Open the drawer before printing.
         await pulses
         signal.throwIfAborted()
         out += next.length

@@ -16,7 +16,7 @@ import { openSerialPort } from '../../../tools/testing/serial-port'
 import { describeOnWindows, startTill } from '../../../tools/testing/wine'
 
 const queue = { kind: 'queue', name: 'Roll' } as const
-/** Wine keeps a queue's state here, and does not take it from CUPS. */
+/** Wine stores a queue's state here instead of reading it from CUPS. */
 const queueKey = 'HKLM\\System\\CurrentControlSet\\Control\\Print\\Printers\\Roll'
 
 describeOnWindows('the Windows package, with strict locks', windows => {
@@ -28,7 +28,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
         await windows.run(['reg', 'add', queueKey, '/v', name, '/t', 'REG_DWORD', '/d', `${value}`, '/f']),
       ).toMatchObject({ status: 0 })
     let jobs = 0
-    /** The next jobs that reach the printer. No other has. */
+    /** The next jobs to reach the printer. Asserts that there were no others. */
     const next = async (count: number) => {
       jobs += count
       const all = await cups.printed(jobs)
@@ -47,13 +47,13 @@ describeOnWindows('the Windows package, with strict locks', windows => {
     const [first, ticket] = await next(2)
     expect([first, await seatsIn(ticket)]).toEqual([pulse, ['A 1']])
 
-    // All receipts after the original are equal, however they reach the printer.
+    // All copies after the original receipt are identical, however they reach the printer.
     for (const _ of ['original', 'copy']) await printReceipt(page, orderId)
     const [, copy] = await next(2)
     const receipt = await receiptOverNetwork(page, orderId)
     expect(copy).toEqual(receipt)
 
-    // Wine prints to a share of its own computer, but reports no state for it, without which a till sends nothing.
+    // Wine can print to a local share but reports no status for it, and a till sends nothing without a status.
     const toShare = join(import.meta.dirname, '../../../tools/testing/wine/print-to-share.ts')
     await windows.run(await windows.script(toShare, 'Roll', receipt.toString('hex')))
     expect(await next(1)).toEqual([receipt])
@@ -82,7 +82,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
 
     for (const path of ['LPT1', 'COM3']) {
       using port = openSerialPort()
-      // A parallel port passes bytes on unchanged. For a serial port, the till must see to that.
+      // A parallel port passes bytes through unchanged. For a serial port, the till has to ensure this.
       if (path === 'LPT1') execFileSync('stty', ['-F', port.path, '-opost'])
       const link = join(windows.prefix, 'dosdevices', path.toLowerCase())
       await rm(link, { force: true })

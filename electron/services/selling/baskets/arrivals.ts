@@ -10,7 +10,7 @@ interface WatchArrivalsOptions extends Uses<'connection' | 'replica' | 'terminal
   baskets: OpenBaskets
 }
 
-/** Opens the baskets that a relocation brought to this terminal after its answer was lost. */
+/** Opens the baskets that reached this terminal through a relocation whose response was lost. */
 export function watchArrivals(options: WatchArrivalsOptions): { close(): void } {
   const { replica, terminalId, log, baskets } = options
   const arriving = new Set<string>()
@@ -37,8 +37,8 @@ export function watchArrivals(options: WatchArrivalsOptions): { close(): void } 
 }
 
 /**
- * Adopts a basket that the cluster has for this terminal, with the time left on its lease. Call it in the basket's
- * turn.
+ * Adopts a basket that the cluster has assigned to this terminal, with the time left on its lease. Call it in the
+ * basket's turn.
  */
 export async function adopt(
   options: {

@@ -7,7 +7,7 @@ import { Feed, type ReplicaState, venueCharges } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
 import { waitsAs } from './waiting'
 
-/** The baskets that wait to be recalled, according to the replica. */
+/** The baskets waiting to be recalled, according to the replica. */
 export interface ParkedBasketFeed {
   readonly aside: Feed<BasketSummaries, BasketSummaries>
   close(): void

@@ -37,8 +37,8 @@ const settings = (value: { asideTtlMs?: number; maxExtensions?: number }) =>
     ],
   })
 
-describe('more time', () => {
-  it('leaves basket and claims on their lease, which is renewed, and outlives the first deadline', async () => {
+describe('extending a basket', () => {
+  it('keeps the basket and claims on their renewed lease, past the first deadline', async () => {
     await using till = await start('T01', { holdTtlMs: 3_000 })
     const { basketId, basket } = await held(till, 0)
     const { deadline, leaseId, modRevision } = { ...basket }
@@ -53,7 +53,7 @@ describe('more time', () => {
     await expect.poll(() => claimOf(0)).toBeUndefined()
   })
 
-  it('is given as often as the venue allows, and then refused', async () => {
+  it('is allowed up to the venue’s limit, and then refused', async () => {
     await settings({ maxExtensions: 2 })
     await using till = await start()
     const { basketId } = await held(till, 0)
@@ -63,7 +63,7 @@ describe('more time', () => {
     expect(await refusedWith('HELD_LONG_ENOUGH', extend())).toEqual({ limit: 2 })
   })
 
-  it('is refused for a basket whose lease ran out, as every other step on it', async () => {
+  it('is refused for a basket whose lease has expired, like every other step on it', async () => {
     await using till = await start()
     const { basketId, basket } = await held(till, 0)
     await venue.keys.leases.revoke(basket.leaseId)
@@ -74,8 +74,8 @@ describe('more time', () => {
   })
 })
 
-describe('a basket put aside', () => {
-  it('is another basket on another lease, gone from the till, and recalled at any terminal by one of two', async () => {
+describe('a parked basket', () => {
+  it('becomes a new basket on a new lease, leaves the till, and can be recalled at any terminal, but by only one of two', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     await using east = await start('T03')
@@ -112,7 +112,7 @@ describe('a basket put aside', () => {
     expect(await claimOf(1)).toMatchObject({ state: 'sale', leaseId: undefined })
   })
 
-  it('is put aside once, however often it is asked for', async () => {
+  it('is parked once, however often the request is sent', async () => {
     await using till = await start()
     const { basketId } = await held(till, 0)
     const input = { basketId, newBasketId: newId(), customerName: 'Mr Silva' }
@@ -121,7 +121,7 @@ describe('a basket put aside', () => {
     expect(await auditOf('T01')).toHaveLength(1)
   })
 
-  it('frees itself when its time is over, and stays through a restart of its terminal until then', async () => {
+  it('is released when it expires, and survives a restart of its terminal until then', async () => {
     await settings({ asideTtlMs: 60_000 })
     const before = await start()
     const { basketId } = await held(before, 0)
@@ -132,7 +132,7 @@ describe('a basket put aside', () => {
       customerName: 'Ms Okafor',
       forMs: 120_000,
     })
-    // No longer than the venue allows, and the lease two minutes longer.
+    // The time is capped at the venue's limit, and the lease lasts two minutes longer.
     expect(await venue.keys.leases.timeToLive(aside.leaseId)).toBeLessThanOrEqual(180)
     before.crash()
     await using after = await start()
@@ -163,7 +163,7 @@ describe('a basket put aside', () => {
 describe('a supervisor', () => {
   const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 
-  it('takes over the basket of a terminal that sells on, which is told by whom', async () => {
+  it('takes over the basket of a running terminal, which is told who took it', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     const { basketId } = await held(north, 0)
@@ -185,7 +185,7 @@ describe('a supervisor', () => {
     expect((await auditOf('T02'))[0]).toMatchObject({ action: 'basket-taken-over', actor: 'ines' })
   })
 
-  it('takes over and frees what a dead terminal left', async () => {
+  it('takes over and releases the baskets left by a crashed terminal', async () => {
     const dead = await start('T01')
     await using south = await start('T02')
     const [a, b] = [await held(dead, 0), await held(dead, 1, 2)]
@@ -216,7 +216,7 @@ describe('a supervisor', () => {
     await refusedWith('BASKET_TAKEN', baskets.free(chief, { terminalId: 'T01', basketId: b.basketId }))
   })
 
-  it('and its cashier at once: exactly one of them has the basket', async () => {
+  it('and the cashier act concurrently: exactly one of them gets the basket', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     for (let slot = 0; slot < 8; slot++) {

@@ -16,16 +16,16 @@ interface EndedBasket {
   by?: BasketEndDetail | undefined
 }
 
-/** This terminal's ended baskets, and the refusal for a request that still names one. */
+/** This terminal's ended baskets, and the refusal for a request that still refers to one. */
 export interface EndedBaskets {
   has(basketId: string): boolean
   remember(basketId: string, end: EndedBasket): void
-  /** The basket that `basketId` became by a relocation of ours. */
+  /** The new id of `basketId` after a relocation by this terminal. */
   movedTo(basketId: string): string | undefined
   refusal(basketId: string): Refusal
 }
 
-/** How many are remembered, for the late Pay of a cashier who went for a coffee. */
+/** How many are remembered, for a cashier who presses Pay after a coffee break. */
 const remembered = 2_000
 
 export function createEndedBaskets(replica: Replica): EndedBaskets {
@@ -41,7 +41,7 @@ export function createEndedBaskets(replica: Replica): EndedBaskets {
     refusal(basketId) {
       const end = over.get(basketId)
       if (end?.why === 'sold' || end?.why === 'released') return new Refusal('BASKET_CHANGED', {})
-      // The audit record that says who took the basket may arrive after the answer that it is gone.
+      // The audit record showing who took the basket may arrive after the response that it is gone.
       const by = end && (end.by ?? replica.state.basketEnds.get(end.key))
       if (by) return new Refusal('BASKET_TAKEN', by)
       const lines = end?.lines ?? []

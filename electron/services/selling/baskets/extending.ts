@@ -11,11 +11,11 @@ import type { OpenBasket, OpenBaskets } from './open-basket'
 import type { Relocations } from './relocating'
 import { dropTxn } from './transactions'
 
-/** Giving a basket more time. */
+/** Extends a basket's hold time. */
 export interface Extending {
   /**
-   * Gives the basket the full hold time again by renewing its lease. A lease with an unanswered message must not be
-   * renewed: the basket and its claims then move to a new lease, under `newBasketId`.
+   * Resets the basket to the full hold time by renewing its lease. A lease with an unanswered request must not be
+   * renewed, so in that case the basket and its claims move to a new lease under `newBasketId`.
    */
   extend(seller: Seller, input: { basketId: string; newBasketId: string }): Promise<OpenBasket>
 }
@@ -38,7 +38,7 @@ interface ExtendingOptions extends Uses<'connection' | 'replica' | 'terminalId' 
 export function createExtending(options: ExtendingOptions): Extending {
   const { connection, replica, terminalId, clock, leases, baskets, relocations, holdTtlMs } = options
 
-  /** @returns nothing when the lease is not to be renewed. */
+  /** @returns undefined if the lease must not be renewed */
   const renewed = async (basket: OpenBasket): Promise<OpenBasket | undefined> => {
     const extensions = oneMore(replica, basket.stored)
     const leftMs = await leases.renew(basket.leaseId).catch(async (error: unknown) => {

@@ -44,7 +44,7 @@ describe('a group', () => {
     expect(stored?.value.length).toBeLessThan(100_000)
   }, 60_000)
 
-  it('of 2,000 is exchanged for another 2,000 in one step, and in the soak until the order can keep no more', async () => {
+  it('of 2,000 is exchanged for another 2,000 in one step, repeatedly in the soak test until the order is full', async () => {
     await openSmallVenue(venue.keys, 5_000)
     await using till = await start()
     const sale = await holdGroup(till)
@@ -66,7 +66,7 @@ describe('a group', () => {
       order = await exchange()
       const kv = await venue.keys.get(keyspace.order.key(order.orderId))
       const stored = kv && keyspace.order.read(kv)
-      // `toMatchObject` takes seconds for so many lines.
+      // `toMatchObject` takes seconds for this many lines.
       expect(stored && 'lines' in stored && [stored.lines, stored.exchanges]).toEqual([
         order.lines,
         order.exchanges,
@@ -78,7 +78,7 @@ describe('a group', () => {
     if (soaking) await refusedWith('LIMIT_EXCEEDED', exchange())
   }, 300_000)
 
-  it('of 2,000 is put aside, recalled and dropped, each in one step', async () => {
+  it('of 2,000 is parked, recalled and dropped, each in one step', async () => {
     await openSmallVenue(venue.keys, 2_500)
     await using north = await start('T01')
     await using south = await start('T02')

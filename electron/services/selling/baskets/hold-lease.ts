@@ -3,37 +3,37 @@ import { ClusterFailure } from '../../../cluster/etcd/model'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 
-/** A basket opens on a lease that was set to its full time at most this long ago. */
+/** A basket only opens on a lease that was granted or renewed at most this long ago. */
 const freshForMs = 60_000
 
-/** How much longer than the hold its lease lives, so that the till lets go before the cluster does. */
+/** How long a lease outlives its hold, so that the till releases the hold before the cluster does. */
 const beyondHoldMs = 120_000
 
-/** How often a revocation without an answer is asked for again. */
+/** How many times an unanswered revocation is retried. */
 const revokeTries = 2
 
 /** Provides the leases for baskets. */
 export interface HoldLeases {
   /**
-   * A lease with its full time left. A lease is reused as long as every message on it was answered. It counts as in use
-   * at once, because another window's opening may end in doubt before this one is answered. The caller must call
-   * `closed` when the opening ends, whatever the outcome.
+   * Returns a lease with its full time left. A lease is reused as long as every request on it has been answered. It is
+   * marked as in use immediately, because another window's attempt to open a basket may end with an unknown outcome
+   * before this one is answered. The caller must call `closed` when its attempt ends, whatever the outcome.
    */
   forNewBasket(): Promise<string>
-  /** A message on the lease had no answer, so no further basket uses it. */
+  /** Call when a request on the lease got no response, so that no new basket uses it. */
   distrust(leaseId: string): void
-  /** The cluster reported the lease as ended, so no further basket uses it. */
+  /** Call when the cluster reports that the lease has ended, so that no new basket uses it. */
   over(leaseId: string): void
   opened(leaseId: string): void
   /**
-   * A separate lease for a moved basket that should last `forMs`. This terminal does not revoke it before a basket was
-   * opened on it, since the relocation may be carried out late.
+   * A separate lease for a relocated basket that should last `forMs`. This terminal does not revoke it until a basket has
+   * been opened on it, since the relocation may commit late.
    */
   forRelocation(forMs: number): Promise<string>
   /**
    * Resets a lease to its full time.
-   * @returns how long a basket on it may now last. Undefined if a message on it had no answer: renewing such a lease
-   * would also keep a late write alive.
+   * @returns how long a basket on it may now last. Undefined if a request on it got no response, because renewing such a
+   * lease would also keep a late write alive.
    * @throws ClusterFailure `lease-not-found` if the lease has ended
    */
   renew(leaseId: string): Promise<number | undefined>
@@ -42,22 +42,22 @@ export interface HoldLeases {
   /** Revokes a lease that no basket needs. */
   revoke(leaseId: string): void
   /**
-   * A basket or an opening on the lease has ended. A distrusted lease without baskets is revoked, which deletes any
-   * late writes.
+   * Call when a basket on the lease, or an attempt to open one, has ended. A distrusted lease without baskets is revoked,
+   * which deletes any late writes.
    */
   closed(leaseId: string): void
   /**
-   * Resolves once no late message can hold a place on the lease: every message was answered, or the lease is revoked.
-   * Also resolves at once if other baskets use the lease, since revoking would end them. A late hold is then removed
-   * when the watch shows it.
-   * @throws ClusterFailure when it could not be revoked
+   * Resolves once no delayed request can hold a place on the lease, because every request was answered or the lease is
+   * revoked. Resolves immediately if other baskets use the lease, since revoking it would end them. A late hold is then
+   * removed when the watch reports it.
+   * @throws ClusterFailure if the lease could not be revoked
    */
   harmless(leaseId: string): Promise<void>
 }
 
 interface HoldLeasesOptions extends Uses<'connection' | 'clock' | 'log'> {
   holdTtlMs: () => number
-  /** Called before a lease is given to a basket. @throws ClusterFailure when none may be opened yet */
+  /** Called before a lease is given to a basket. @throws ClusterFailure if no basket may be opened yet */
   requireSettled(): void
 }
 
@@ -92,7 +92,7 @@ export function createHoldLeases(options: HoldLeasesOptions): HoldLeases {
   const revoke = (leaseId: string): Promise<void> => {
     const revoked = revokeSurely(leaseId)
     revoked.catch((error: unknown) => {
-      // The lease runs out by itself; until then its places stay on hold.
+      // The lease will expire anyway; until then its places stay on hold.
       log.warn(
         { 'event.action': 'lease-revoke-failed', err: error },
         'could not revoke a lease; it will expire automatically',

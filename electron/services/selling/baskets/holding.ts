@@ -17,11 +17,11 @@ import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
 import type { Seller } from '../seller'
 import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
 import type { HoldLeases } from './hold-lease'
-import { manualTicketBaskets } from './manual-ticket-basket'
+import { emptyBaskets } from './empty-basket'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 import { dropTxn } from './transactions'
 
-/** How often a hold is tried when other tills were faster or a ticket type was edited. */
+/** How many times a hold is attempted when it loses a race or a ticket type is edited. */
 const conflictTries = 8
 
 export interface HoldInput {
@@ -29,7 +29,7 @@ export interface HoldInput {
   orderId: string
   wanted: PlaceSelection[]
   instead?: Place[] | 'all' | undefined
-  /** Makes the tickets, which come in the order of `wanted`, those of a package. Their sale need not have opened. */
+  /** Turns the tickets, given in the order of `wanted`, into package tickets. They do not have to be on sale yet. */
   asPackage?(lines: readonly TicketLine[]): TicketLine[]
 }
 
@@ -40,21 +40,21 @@ export interface RetypeInput {
   priceType: string
 }
 
-/** Taking places into a basket and out of it. */
+/** Adds places to a basket and removes them. */
 export interface Holding {
-  /** @param input.instead places of the basket that are given back in the same step, or taken again */
+  /** @param input.instead places in the basket that are released, or held again, in the same step */
   hold(seller: Seller, input: HoldInput): Promise<OpenBasket>
   /**
-   * Changes held tickets to another kind, at today's price. The places stay held.
-   * @throws Refusal `BASKET_CHANGED` when the basket has not all of them any more, `NOT_ON_SALE`, `LIMIT_EXCEEDED`, and
-   * `NOT_FOUND` where that ticket is not sold for one of them
+   * Changes held tickets to another type, at the current price. The places stay held.
+   * @throws Refusal `BASKET_CHANGED` if the basket no longer has all of them, `NOT_ON_SALE`, `LIMIT_EXCEEDED`, or
+   * `NOT_FOUND` if that type is not sold for one of the places
    */
   retype(input: RetypeInput): Promise<OpenBasket>
-  /** @returns the basket as it is then, or undefined when that was its last place. */
+  /** @returns the updated basket, or undefined if its last place was removed */
   drop(basketId: string, places: readonly Place[]): Promise<OpenBasket | undefined>
   /**
-   * Frees all places that the basket has by then. An ended basket counts as released.
-   * @throws Refusal if somebody else has the basket now, or it is still open
+   * Releases all the places in the basket at that point. An ended basket counts as released.
+   * @throws Refusal if someone else has the basket now, or it is still open
    */
   release(basketId: string): Promise<void>
 }
@@ -69,10 +69,10 @@ interface HoldingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 
 export function createHolding(options: HoldingOptions): Holding {
   const { replica, terminalId, clock, leases, baskets, holdTtlMs, random } = options
 
-  const manualTicket = manualTicketBaskets({ terminalId, clock, leases, holdTtlMs })
+  const emptyBasket = emptyBaskets({ terminalId, clock, leases, holdTtlMs })
   const spread = createSpread()
 
-  /** One try. @returns whether the places are held; if not, a retry may succeed. */
+  /** Makes one attempt. @returns whether the places are held; if not, a retry may succeed. */
   const tryHold = async (basket: OpenBasket, request: HoldingRequest, avoid: Place[]): Promise<boolean> => {
     const { wanted, instead: named = [], asPackage } = request
     const before = basket.stored.lines
@@ -113,8 +113,8 @@ export function createHolding(options: HoldingOptions): Holding {
     const [seen, ...read] = readBack(result.results)
     if (seen && (seen.modRevision !== basketRevision || basketRevision === 0)) {
       const refusal = baskets.adopt(basket, seen)
-      // An earlier copy of this step may have changed the basket. Only our opening creates this id, so if the basket
-      // exists, the opening succeeded. Report the basket as stored, even if somebody has changed it since.
+      // An earlier attempt at this step may have changed the basket. Only our request creates this id, so if the basket
+      // exists, it was opened successfully. Report the basket as stored, even if someone has changed it since.
       const isOpened = basketRevision === 0 && basket.modRevision > 0
       if (isOpened || basket.stored.stepId === next.stepId) return true
       throw refusal
@@ -122,7 +122,7 @@ export function createHolding(options: HoldingOptions): Holding {
     if (!seen && basketRevision > 0) throw baskets.adopt(basket, undefined)
     if (unanswered) await makeHarmless(options, basket)
     const taken = takenPlaces(step.asked, read.slice(ticketTypes.length))
-    // A retry can replace taken places, unless the cashier named them.
+    // A retry can replace taken places, unless the cashier chose them explicitly.
     const asked = taken.filter(place =>
       wanted.some(want => want.pick === 'slot' && isSamePlace(want, placeLost(place))),
     )
@@ -161,8 +161,8 @@ export function createHolding(options: HoldingOptions): Holding {
     try {
       return await holdOnce(seller, input)
     } catch (error) {
-      // The lease for new baskets had already ended, for example after a long time without a quorum. Nothing was
-      // opened, and no copy can open it now. Retry on a new lease.
+      // The lease for new baskets had already ended, for example after a long time without a quorum. Nothing was opened,
+      // and no delayed request can open it now. Retry on a new lease.
       if (!isLeaseOver(error) || baskets.get(input.basketId)) throw error
       return holdOnce(seller, input)
     }
@@ -173,12 +173,12 @@ export function createHolding(options: HoldingOptions): Holding {
     const known = baskets.get(basketId)
     if (known) await baskets.makeCertain(known)
     baskets.refuseSpent(basketId)
-    const basket = known ?? (await manualTicket(seller, basketId, orderId))
+    const basket = known ?? (await emptyBasket(seller, basketId, orderId))
     try {
       await holdInto(basket, request)
       if (!known) baskets.add(basket)
     } catch (error) {
-      // The opening had no answer. Retire the basket's id; any late write ends with the lease.
+      // The request to open the basket got no response. Retire the basket's id; any late write ends with the lease.
       if (!known && isUnanswered(error)) baskets.spend(basketId)
       if (isLeaseOver(error)) leases.over(basket.leaseId)
       throw error
@@ -236,7 +236,7 @@ export function createHolding(options: HoldingOptions): Holding {
   }
 }
 
-/** The step was refused, but an earlier copy may still arrive. Rules that out before the cashier gets an answer. */
+/** The step was refused, but an earlier attempt may still arrive. Rules that out before the cashier gets a response. */
 async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
   if (basket.modRevision > 0) return baskets.makeCertain(basket)
   // There is no basket to fence. Its id is not used again, and any late write ends with its lease.

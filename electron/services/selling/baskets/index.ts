@@ -6,9 +6,9 @@ import { createPassingOn, type PassingOn } from './passing-on'
 import { createRelocations, type RelocationOptions } from './relocating'
 import { createSupervision, type BasketSupervision } from './supervision'
 
-/** What happens to baskets beside taking places into them and selling them. */
+/** Basket operations other than holding places and selling them. */
 export interface BasketService extends Extending, PassingOn, BasketSupervision, ParkedBasketFeed {
-  /** Frees or keeps the baskets of this terminal's earlier run. Call it once, before anything is sold. */
+  /** Releases or keeps the baskets from this terminal's previous run. Call it once, before anything is sold. */
   takeLeftovers(): Promise<void>
 }
 

@@ -13,9 +13,9 @@ interface TakeLeftoversOptions extends Uses<'connection' | 'terminalId' | 'clock
 }
 
 /**
- * Frees the baskets from before a restart, including those fetched from another terminal: their customers have left.
- * A basket put aside is kept with its remaining time, because its customer will return. A freed basket's lease is
- * revoked too, because a late message of the earlier run could reopen the basket.
+ * Releases the baskets from before a restart, including those fetched from another terminal, since their customers have
+ * left. A parked basket keeps its remaining time, because its customer will return. A released basket's lease is also
+ * revoked, because a delayed request from the previous run could reopen the basket.
  */
 export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void> {
   const { connection, terminalId, leases, log, baskets } = options
@@ -24,7 +24,7 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
   for await (const { kvs } of connection.pages(keyspace.basket.prefix(terminalId))) {
     for (const kv of kvs) {
       const decoded = keyspace.basket.decode(kv.value)
-      // A basket that cannot be read, or that a newer build wrote, ends with its lease.
+      // A basket that is unreadable, or was written by a newer build, expires with its lease.
       if (!decoded.ok || decoded.readOnly) {
         if (kv.leaseId !== undefined) kept.add(kv.leaseId)
         continue
@@ -37,11 +37,11 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
         continue
       }
       await baskets.inTurn(basketId, async () => {
-        // The replica may have shown the basket already, so that it was adopted as a new arrival.
+        // The basket may already have appeared in the replica and been adopted as a new arrival.
         const adopted = baskets.get(basketId)
         if (adopted)
           await baskets.letGo(adopted, 'released').catch((error: unknown) => {
-            // Somebody else has it now.
+            // Someone else has it now.
             if (!isRefusal(error)) throw error
           })
         else await connection.txn(freeTxn(decoded.value, kv.modRevision))

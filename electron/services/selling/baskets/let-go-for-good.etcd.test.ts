@@ -6,7 +6,7 @@ import { newSale, seats, startTerminal } from '../../../tools/testing/terminal'
 import { openSmallVenue } from '../../../tools/testing/venue'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 
-/** A terminal with slow revocations, and with a copy of one opening still in flight. */
+/** A terminal with slow revocations, and with a duplicate request to open a basket still in flight. */
 async function withLateOpening(basketId: string, losing: { revocations: number }) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
@@ -39,7 +39,7 @@ async function withLateOpening(basketId: string, losing: { revocations: number }
   return { till, again, arrive, keys }
 }
 
-it('tells that a basket is let go once no late copy of its opening can hold its places again', async () => {
+it('reports a basket as released once no delayed request to open it can hold its places again', async () => {
   const sale = newSale()
   const { till, arrive, keys } = await withLateOpening(sale.basketId, { revocations: 1 })
   await using _ = till
@@ -49,7 +49,7 @@ it('tells that a basket is let go once no late copy of its opening can hold its 
   expect((await keys.range('claim:', 'claim;')).kvs).toEqual([])
 })
 
-it('does not tell that it is let go for good when it cannot know that', async () => {
+it('does not report a basket as permanently released when that cannot be confirmed', async () => {
   const sale = newSale()
   const { till } = await withLateOpening(sale.basketId, { revocations: 10 })
   await using _ = till
@@ -57,7 +57,7 @@ it('does not tell that it is let go for good when it cannot know that', async ()
   await expect(till.selling.release(sale.basketId)).rejects.toMatchObject({ kind: 'outcome-unknown' })
 })
 
-it('leaves other baskets on a lease that one of them makes doubtful, and takes off it what comes late', async () => {
+it('keeps other baskets on a lease that has an unanswered request, and removes late writes from it', async () => {
   const sale = newSale()
   const { till, arrive, keys } = await withLateOpening(sale.basketId, { revocations: 0 })
   await using _ = till
@@ -72,7 +72,7 @@ it('leaves other baskets on a lease that one of them makes doubtful, and takes o
   ])
 })
 
-it('frees what an earlier life left so that no late copy of its opening can hold the places again', async () => {
+it('releases a previous run’s basket so that no delayed request to open it can hold the places again', async () => {
   const sale = newSale()
   const { till, again, arrive, keys } = await withLateOpening(sale.basketId, { revocations: 0 })
   await using _first = till

@@ -29,7 +29,7 @@ const tillOf = async (till: TestTerminal) => {
   throw new Error('the till told nothing')
 }
 
-/** T01, whose message that deletes the basket `basketId()` is always a moment behind `others`. */
+/** T01, whose request to delete the basket `basketId()` always arrives just after `others`. */
 const startTooLate = (basketId: () => string, others: () => Promise<unknown>) => {
   const deletes = (txn: Txn) =>
     txn.success.some(op => op.op === 'delete' && op.key === keyspace.basket.key('T01', basketId()))
@@ -46,8 +46,8 @@ const startTooLate = (basketId: () => string, others: () => Promise<unknown>) =>
   return venue.start('T01', { connection: late })
 }
 
-describe('a basket that is let go while somebody else changes it', () => {
-  it('is let go as it is then', async () => {
+describe('a basket that is released while someone else changes it', () => {
+  it('is released in its latest state', async () => {
     await using south = await start('T02')
     let basketId = ''
     let places = [{ eventId, areaId: hall.areaId, slot: 1 }]
@@ -66,7 +66,7 @@ describe('a basket that is let go while somebody else changes it', () => {
     expect(await venue.keys.get(keyspace.basket.key('T01', basketId))).toBeUndefined()
   })
 
-  it('is not called let go when it was taken over', async () => {
+  it('is not reported as released if it was taken over', async () => {
     await using south = await start('T02')
     let basketId = ''
     await using north = await startTooLate(
@@ -85,7 +85,7 @@ describe('a basket that is let go while somebody else changes it', () => {
     expect(await tillOf(south)).toHaveLength(1)
   })
 
-  it('stays open, and says so, when others are faster every time', async () => {
+  it('stays open, and reports this, if it loses the race every time', async () => {
     let basketId = ''
     let busy = true
     await using north = await startTooLate(
@@ -107,8 +107,8 @@ describe('a basket that is let go while somebody else changes it', () => {
   })
 })
 
-describe('what a crash left', () => {
-  it('of a basket that this terminal had recalled or taken over is free at the next start', async () => {
+describe('after a crash', () => {
+  it('a basket that this terminal had recalled or taken over is released at the next start', async () => {
     await using north = await start('T01')
     const south = await start('T02')
     const aside = await north.selling.baskets.putAside(north.seller, {
@@ -132,8 +132,8 @@ describe('what a crash left', () => {
   })
 })
 
-describe('a till that was not connected while its basket was taken', () => {
-  it('says who has it, and that it does not know where it is sold already', { timeout: 30_000 }, async () => {
+describe('a till that was disconnected while its basket was taken', () => {
+  it('reports who has it, or that this is unknown if it has already been sold', { timeout: 30_000 }, async () => {
     const proxy = await venue.proxy()
     await using north = await start('T01', [proxy.address])
     await using south = await start('T02')

@@ -36,7 +36,7 @@ const codeOf = (work: Promise<unknown>) =>
 const aside = async (till: TestTerminal, basketId: string) =>
   till.selling.baskets.putAside(till.seller, { basketId, newBasketId: newId(), customerName: 'Ms Okafor' })
 
-/** The fault begins with the transaction itself: the lease it needs is granted before. Resolves when it has begun. */
+/** Starts the fault with the transaction itself, after its lease has been granted. Resolves when the fault has started. */
 const onceGranted = (answer: 'lost' | 'late') =>
   new Promise<void>(begun => {
     const grant = north.connection.leases.grant
@@ -50,8 +50,8 @@ const onceGranted = (answer: 'lost' | 'late') =>
     }
   })
 
-describe('the answer to a move', () => {
-  it('dropped: it is done once, told as done, and audited once', async () => {
+describe('the response to a move', () => {
+  it('is dropped: the move is applied once, reported as done, and audited once', async () => {
     const { basketId, basket } = await held(north, 0, 1)
     void onceGranted('lost')
     const newBasketId = newId()
@@ -71,7 +71,7 @@ describe('the answer to a move', () => {
     expect((await moved).modRevision).toBe((await venue.keys.get(`basket:T01:${newBasketId}`))?.modRevision)
   }, 20_000)
 
-  it('never coming, for a recall: told as unknown, and the basket is in the till when the line is back', async () => {
+  it('never arrives for a recall: the outcome is reported as unknown, and the basket is in the till after reconnecting', async () => {
     const { basketId } = await held(south, 0)
     const there = await aside(south, basketId)
     await north.caughtUp()
@@ -85,14 +85,14 @@ describe('the answer to a move', () => {
     }
     expect(await codeOf(north.selling.baskets.recall(north.seller, input))).toBe('outcome-unknown')
     await proxy.resume()
-    // A retry is the same move, and finds it done.
+    // A retry is the same move, and finds it already applied.
     await expect.poll(() => codeOf(north.selling.baskets.recall(north.seller, input))).toBe('it worked')
     expect(await keysOf('basket:')).toEqual([`basket:T01:${sale.basketId}`])
     const { order } = await north.selling.commit(north.seller, { ...sale, payments: cash(40_00) })
     expect(order.status).toBe('sold')
   }, 40_000)
 
-  it('under way while a supervisor takes the basket: the late move finds nothing to move', async () => {
+  it('is pending while a supervisor takes the basket: the late move finds nothing to move', async () => {
     const { basketId } = await held(north, 0)
     const begun = onceGranted('late')
     const late = codeOf(aside(north, basketId))
@@ -113,8 +113,8 @@ describe('the answer to a move', () => {
   }, 40_000)
 })
 
-describe('an extension whose lease had a message without an answer', () => {
-  it('moves the basket to another lease instead of renewing that one', async () => {
+describe('an extension whose lease had an unanswered request', () => {
+  it('moves the basket to a new lease instead of renewing the old one', async () => {
     const { basketId, basket } = await held(north, 0)
     await held(north, 1)
     proxy.dropNextAnswer()
@@ -133,12 +133,12 @@ describe('an extension whose lease had a message without an answer', () => {
   }, 20_000)
 })
 
-describe('a supervisor’s freeing whose answer was dropped', () => {
-  it('is done once, and told as done', async () => {
+describe('a supervisor’s release whose response was dropped', () => {
+  it('is applied once, and reported as done', async () => {
     const { basketId } = await held(south, 0, 1)
     await north.caughtUp()
     proxy.dropNextAnswer()
-    // The read of the basket gets no answer either, and is retried.
+    // Reading the basket gets no response either, and is retried.
     const freed = north.selling.baskets.free(chief, { terminalId: 'T02', basketId })
     await new Promise(resolve => setTimeout(resolve, 300))
     await proxy.resume()

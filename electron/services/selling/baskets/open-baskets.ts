@@ -12,9 +12,9 @@ import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 import { dropTxn, fenceTxn } from './transactions'
 
-/** How long a change of a basket without an answer is sent again. */
+/** How long an unanswered change to a basket keeps being resent. */
 const resendForMs = 4_000
-/** How often to try freeing a basket that somebody else keeps changing. */
+/** How many times to try releasing a basket that someone else keeps changing. */
 const letGoTries = 8
 
 interface OpenBasketsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
@@ -100,7 +100,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     movedTo: over.movedTo,
 
     async letGo(basket, why) {
-      // Somebody else may have taken places out of the basket meanwhile. Then free the rest.
+      // Someone else may have removed places from the basket concurrently. If so, release the rest.
       for (let tries = 0; tries < letGoTries; tries++) {
         const { stored, modRevision: basketRevision, leaseId } = basket
         const emptied = { ...stored, lines: [] }
@@ -114,7 +114,8 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
           if (open.has(stored.basketId)) continue
           if (isElsewhere(refusal, unanswered)) throw refusal
         }
-        // A late copy of the opening could hold the places again. Rule that out before reporting them free.
+        // A delayed request to open the basket could hold the places again. Rule that out before reporting them as
+        // available.
         return leases.harmless(leaseId)
       }
       throw new Refusal('BASKET_CHANGED', {})
@@ -169,11 +170,11 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     )
   }
 
-  /** Frees the basket at its deadline. The lease would do so only two minutes later. */
+  /** Releases the basket at its deadline. The lease would not expire until two minutes later. */
   function letGoAt(deadline: number, basketId: string, basket: OpenBasket) {
     baskets
       .withBasket(basketId, async current => {
-        // It may have been given more time while this waited for its turn.
+        // The basket may have been extended while this was queued.
         if (current.deadline === deadline) await baskets.letGo(current, 'expired')
       })
       .catch((error: unknown) => {
@@ -190,7 +191,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   // shows such a change, the basket is checked in its turn.
   const stopWatching = replica.onChange(touched => {
     if (touched.edited.size > 0 && open.size > 0) onChange()
-    // A long recovery refuses the first look, so its end asks for another.
+    // The first check is refused during a long recovery, so check again when the recovery ends.
     if (!touched.kinds.has(keyspace.era.name) && !touched.baskets.has(terminalId)) return
     for (const [key, { value, modRevision }] of replica.state.baskets)
       if (value.terminalId === terminalId && over.has(value.basketId))
@@ -222,7 +223,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   return baskets
 }
 
-/** Removes an ended basket that reappeared through a late message or a restore. */
+/** Removes an ended basket that reappeared through a delayed request or a restore. */
 function removeLate(
   { connection, log }: OpenBasketsOptions,
   key: string,
@@ -245,8 +246,8 @@ function removeLate(
 }
 
 /**
- * Whether a vanished basket went to somebody else, as far as is known. A freed basket did not. If our own message had
- * no answer, that message is assumed to have freed the basket.
+ * Whether a vanished basket went to someone else, as far as is known, rather than being released. If our own request got
+ * no response, it is assumed to have released the basket.
  */
 function isElsewhere(refusal: Refusal, unanswered: boolean): boolean {
   if (isRefusal(refusal, 'BASKET_TAKEN')) return refusal.data.how !== 'freed'

@@ -4,14 +4,14 @@ import { newSale, seats, startTerminal } from '../../../tools/testing/terminal'
 import { openSmallVenue, smallVenue } from '../../../tools/testing/venue'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 
-it('shows a basket that was opened without an answer and changed by a supervisor before it was asked again', async () => {
+it('shows a basket whose opening got no response and that a supervisor changed before the retry', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallVenue(cluster.connection(namespace))
   await using south = await startTerminal(cluster, { namespace, id: 'T02' })
   const { basketId, orderId } = newSale()
 
-  /** The opening is carried out, its answer is lost, and a supervisor frees one of its seats meanwhile. */
+  /** The basket is opened, the response is lost, and a supervisor releases one of its seats before the retry. */
   let lost = false
   const losing = (): Connection => {
     const real = cluster.connection(namespace, { seed: 'T01' })
@@ -31,17 +31,17 @@ it('shows a basket that was opened without an answer and changed by a supervisor
   }
   await using north = await startTerminal({ connection: losing }, { namespace, id: 'T01' })
 
-  // Another basket on the same lease, which therefore lives on.
+  // Another basket on the same lease keeps the lease alive.
   await north.selling.hold(north.seller, { ...newSale(), wanted: seats(5) })
 
   const held = await north.selling.hold(north.seller, { basketId, orderId, wanted: seats(1, 2) })
-  // The answer is the stored basket, not the request.
+  // The response contains the stored basket, not the requested one.
   expect(held.stored).toMatchObject({ basketId, lines: [{ slot: 1 }] })
   for await (const { value } of north.selling.till.follow(undefined, undefined)) {
     expect(value.baskets).toMatchObject([{ lines: [{ slot: 5 }] }, { basketId, lines: [{ slot: 1 }] }])
     break
   }
-  // It can be let go like any other.
+  // It can be released like any other.
   await north.selling.release(basketId)
   expect(await north.connection.get(`claim:${smallVenue.eventId}:hall:000001`)).toBeUndefined()
 })

@@ -8,11 +8,11 @@ import type { OpenBasket } from './open-basket'
 import type { Relocations } from './relocating'
 import { waitsAs } from './waiting'
 
-/** What a cashier does with a basket that is not to be sold here and now. The page draws `newBasketId`. */
+/** A cashier's actions on a basket that will be sold later or elsewhere. The UI generates `newBasketId`. */
 export interface PassingOn {
-  /** Keeps the basket for somebody who comes back, for `forMs` or as long as the venue allows. */
+  /** Parks the basket for a customer who will return, for `forMs` or as long as the venue allows. */
   putAside(seller: Seller, input: Input<'baskets', 'putAside'>): Promise<OpenBasket>
-  /** Takes a basket that waits, here or at any other terminal, to be sold here. */
+  /** Recalls a waiting basket from this or any other terminal, to be sold here. */
   recall(
     seller: Seller,
     input: { terminalId: string; basketId: string; newBasketId: string; orderId: string },

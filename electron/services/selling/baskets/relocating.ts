@@ -10,11 +10,11 @@ import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 import { type LocatedBasket, nameForOlderTills, relocationStep } from './relocation-transactions'
 
-/** How a basket comes to this terminal, and what is different about it then. */
+/** How a basket is moved to this terminal, and which of its fields change. */
 export interface Destination {
   how: Exclude<BasketEnd, 'freed' | 'handed-over'>
   by: Seller
-  /** How long the basket lasts here. Undefined: until it would have ended anyway. */
+  /** How long the basket lasts here. If undefined, it keeps its original deadline. */
   forMs: number | undefined
   change: Partial<
     Pick<StoredBasket, 'seller' | 'sellerName' | 'orderId' | 'aside' | 'goods' | 'entered' | 'extensions'>
@@ -24,8 +24,8 @@ export interface Destination {
 /** Moves a basket with all its claims to a new key and a new lease, in one transaction. */
 export interface Relocations {
   /**
-   * Moves the basket here from wherever it is; the same relocation asked for again is done once.
-   * @param newBasketId never used before
+   * Moves the basket here from wherever it is. Idempotent.
+   * @param newBasketId an id that has never been used
    * @returns the new basket, unless the relocation is repeated after that basket has ended.
    */
   relocate(
@@ -34,7 +34,7 @@ export interface Relocations {
     /** Chooses the destination from the current basket. @throws Refusal if the relocation is not allowed */
     decide: (stored: StoredBasket) => Destination,
   ): Promise<OpenBasket | undefined>
-  /** Runs `work` with the basket as the cluster has it, in the basket's turn if it is this terminal's. */
+  /** Runs `work` with the basket as read from the cluster, in the basket's turn if it belongs to this terminal. */
   withFound<T>(
     from: { terminalId: string; basketId: string },
     work: (found: LocatedBasket, own: OpenBasket | undefined) => Promise<T>,
@@ -59,7 +59,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
     throw takenBy(key) ?? new Refusal('NOT_FOUND', { what: 'basket', id: from.basketId })
   }
 
-  /** Carries the relocation out. @throws Refusal if nothing was moved and no copy of the relocation can still succeed. */
+  /** Performs the relocation. @throws Refusal if nothing was moved and no delayed attempt can still succeed. */
   const carryOut = async (
     found: LocatedBasket,
     openBasket: OpenBasket | undefined,
@@ -114,7 +114,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
     } catch (error) {
       if (isUnanswered(error)) {
         if (openBasket) openBasket.outcomeUnknown = true
-        // The relocation certainly failed, so nothing will ever use the new lease.
+        // The relocation definitely failed, so nothing will ever use the new lease.
       } else if (error instanceof ClusterFailure) leases.revoke(leaseId)
       throw error
     }
@@ -136,7 +136,7 @@ export function createRelocations(options: RelocationOptions): Relocations {
       auditLog.inTurn(async () => {
         if (from.terminalId === here && baskets.movedTo(from.basketId) === newBasketId)
           return baskets.get(newBasketId)
-        // A copy of this relocation whose answer was lost may have brought it here already.
+        // An earlier attempt whose response was lost may already have moved the basket here.
         await baskets.inTurn(newBasketId, () => adopt(options, newBasketId))
         const already = baskets.get(newBasketId)
         if (already) return already

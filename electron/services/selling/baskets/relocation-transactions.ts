@@ -5,10 +5,10 @@ import { claimKey, claimTextsOf, formatVersions, keyspace, type StoredBasket } f
 import { type Replica, venueFormatVersion } from '../../../data/replica'
 import type { AdministrativeStep } from '../../../terminal/audit-log'
 
-/** A step on a basket without its audit record, which `administer` puts beside it in the same transaction. */
+/** A step on a basket without its audit record, which `administer` adds to the same transaction. */
 type BasketStep = Omit<AdministrativeStep, 'entry'>
 
-/** A basket as the step found it. */
+/** A basket as read at the start of the step. */
 export interface LocatedBasket {
   key: string
   stored: StoredBasket
@@ -16,9 +16,9 @@ export interface LocatedBasket {
 }
 
 /**
- * Moves a basket: deletes the old key and rewrites every claim on the new basket's lease. Both baskets are compared, so
- * no later message about the old basket succeeds, and the relocation happens only once. Reads back when refused: the old
- * basket, the new basket.
+ * Moves a basket by deleting the old key and rewriting every claim on the new basket's lease. Both baskets are compared,
+ * so no later request about the old basket succeeds, and the relocation happens only once. On failure, reads the old
+ * basket and the new basket.
  */
 export function relocationStep(from: LocatedBasket, to: StoredBasket, leaseId: string): BasketStep {
   const key = keyspace.basket.key(to.terminalId, to.basketId)
@@ -36,8 +36,8 @@ export function relocationStep(from: LocatedBasket, to: StoredBasket, leaseId: s
 }
 
 /**
- * Frees places of somebody else's basket. The basket keeps its lease, and is deleted with its last place. Reads back
- * when refused: the basket.
+ * Releases places from someone else's basket. The basket keeps its lease, and is deleted with its last place. On failure,
+ * reads the basket.
  */
 export function freeStep(from: LocatedBasket, kept: StoredBasket, freed: readonly Place[]): BasketStep {
   const owner: Op =
@@ -51,7 +51,7 @@ export function freeStep(from: LocatedBasket, kept: StoredBasket, freed: readonl
   }
 }
 
-/** Adds the user's name to the audit record of a relocation or a freeing, for older tills that cannot look it up. */
+/** Adds the user's name to the audit record of a relocation or a release, for older tills that cannot look it up. */
 export const nameForOlderTills = ({ state }: Replica, { name }: { name: string }) => ({
   byName: venueFormatVersion(state) < formatVersions.trailWithoutNames ? name : undefined,
 })

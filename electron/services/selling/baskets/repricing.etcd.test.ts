@@ -13,7 +13,7 @@ const said = { ...why, approvedBy: 'ines' }
 
 const venue = venueForEachTest()
 let till: TestTerminal
-/** At the till is a cashier, with the yes of a manager. */
+/** A cashier with a manager's approval. */
 let cashier: Approved
 
 beforeEach(async () => {
@@ -26,8 +26,8 @@ const records = async () => {
   return kvs.map(kv => keyspace.audit.read(kv))
 }
 
-describe('a ticket at another price', () => {
-  it('is a comp at nothing, with who said yes and why on it for good, and in the trail', async () => {
+describe('a repriced ticket', () => {
+  it('is a comp at zero, with the approver and reason stored on the ticket and in the audit trail', async () => {
     const sale = newSale()
     await till.selling.hold(till.seller, { ...sale, wanted: seats(0, 1) })
     const step = { operationId: newId(), basketId: sale.basketId, places: [place(0)], priceMinor: 0, ...why }
@@ -50,7 +50,7 @@ describe('a ticket at another price', () => {
     ])
   })
 
-  it('is done once, and undone to what it is listed at', async () => {
+  it('is repriced once, and can be reset to its list price', async () => {
     const sale = newSale()
     await till.selling.hold(till.seller, { ...sale, wanted: seats(0) })
     const of = { basketId: sale.basketId, places: [place(0)], ...why }
@@ -76,7 +76,7 @@ describe('a ticket at another price', () => {
     await till.selling.release(sale.basketId)
   })
 
-  it('is what the basket says after an answer was lost', async () => {
+  it('matches the stored basket after a lost response', async () => {
     const proxy = await venue.proxy()
     await using far = await venue.start('T02', { endpoints: [proxy.address] })
     const sale = newSale()

@@ -15,14 +15,14 @@ export interface RepriceInput {
   operationId: string
   basketId: string
   places: readonly Place[]
-  /** The new price of each ticket or season ticket: 0 for a comp, undefined for the listed price. */
+  /** The new price of each ticket or season ticket: 0 for a comp, undefined for the list price. */
   priceMinor?: number | undefined
   reason: string
 }
 
-/** Tickets at another price than the listed one, with a reason that everybody can read: comps among them. */
+/** Price overrides, including comps, each with a reason that everyone can see. */
 export interface Repricing {
-  /** @throws Refusal `BASKET_CHANGED` when the basket has not all of the places any more, `APPROVAL_NEEDED` */
+  /** @throws Refusal `BASKET_CHANGED` if the basket no longer has all the places, `APPROVAL_NEEDED` */
   reprice(by: Approved, input: RepriceInput): Promise<OpenBasket>
 }
 
@@ -89,7 +89,7 @@ export function createRepricing({
 
 const sum = (lines: readonly TicketLine[]) => lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
 
-/** A season ticket gets the price as a whole, and shares it among its dates as before. */
+/** A season ticket is repriced as a whole, and the price is split across its dates as before. */
 function shareOf(all: readonly TicketLine[], line: TicketLine, priceMinor: number): number {
   const dates = seasonTicketOf(all, line)
   const weights = dates.map(date => date.repriced?.listedMinor ?? date.priceMinor)

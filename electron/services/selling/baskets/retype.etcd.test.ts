@@ -19,7 +19,7 @@ let proxy: FaultProxy
 /** Behind the proxy. */
 let north: TestTerminal
 let south: TestTerminal
-/** What happens right before north's next transaction is sent. */
+/** Runs just before north's next transaction is sent. */
 let beforeNext: (() => Promise<unknown>) | undefined
 
 beforeEach(async () => {
@@ -63,8 +63,8 @@ const codeOf = (work: Promise<unknown>) =>
     (error: unknown) => (isRefusal(error) ? error.code : error),
   )
 
-describe('a ticket of a basket', () => {
-  it('becomes another one on the same seat, which is never free meanwhile', async () => {
+describe('a ticket in a basket', () => {
+  it('changes type on the same seat, which never becomes available in between', async () => {
     const { basketId, basket } = await held(3, 4, 5)
     const before = await venue.keys.get(claimKey(place(4)))
     const after = await toChild({ basketId }, 4)
@@ -73,12 +73,12 @@ describe('a ticket of a basket', () => {
     expect(after.leaseId).toBe(basket.leaseId)
     expect(await stateOf(4)).toBe('hold T01 child')
     const now = await venue.keys.get(claimKey(place(4)))
-    // Written over, not deleted and made anew.
+    // Overwritten, not deleted and recreated.
     expect(now).toMatchObject({ createRevision: before?.createRevision, leaseId: before?.leaseId })
     expect(now?.modRevision).toBe(after.modRevision)
   })
 
-  it('costs what it costs by now when the price changed at the same moment', async () => {
+  it('gets the new price if the price changes concurrently', async () => {
     const { basketId } = await held(0)
     beforeNext = () =>
       south.events.setPrice(manager, {
@@ -92,7 +92,7 @@ describe('a ticket of a basket', () => {
     expect(stored.lines).toMatchObject([{ priceType: 'child', priceMinor: 23_00 }])
   })
 
-  it('stays what it was when the sale of the other was closed at the same moment', async () => {
+  it('stays unchanged if sales of the new type close concurrently', async () => {
     const { basketId, basket } = await held(0)
     beforeNext = () => south.events.setEventState(manager, { eventId, state: 'closed' })
     expect(await codeOf(toChild({ basketId }, 0))).toBe('NOT_ON_SALE')
@@ -100,7 +100,7 @@ describe('a ticket of a basket', () => {
     expect(await stateOf(0)).toBe('hold T01 adult')
   })
 
-  it('is not changed under the till that took its basket over', async () => {
+  it('is not changed once another till has taken over its basket', async () => {
     const { basketId } = await held(0)
     await south.caughtUp()
     beforeNext = () =>
@@ -114,7 +114,7 @@ describe('a ticket of a basket', () => {
     expect(await stateOf(0)).toBe('hold T02 adult')
   })
 
-  it('is told as changed once when the answer was lost', async () => {
+  it('is reported as changed once when the response was lost', async () => {
     const { basketId } = await held(0, 1)
     proxy.dropNextAnswer()
     const [basket] = await Promise.all([
@@ -128,7 +128,7 @@ describe('a ticket of a basket', () => {
     expect((await venue.keys.get(basket.key))?.modRevision).toBe(basket.modRevision)
   })
 
-  it('is refused where it is not in the basket, or not sold as that', async () => {
+  it('is refused if it is not in the basket or not sold as that type', async () => {
     const { basketId, basket } = await held(0)
     expect(await codeOf(toChild({ basketId }, 0, 1))).toBe('BASKET_CHANGED')
     const asStanding = { basketId, places: [place(0)], ticketType: floor.ticketType, priceType: 'adult' }
@@ -143,7 +143,7 @@ describe('a group', () => {
   ]
   const slotsOf = ({ stored }: OpenBasket) => stored.lines.map(({ slot }) => slot)
 
-  it('grows round its own seats in one step, so that the best of that size is held after each', async () => {
+  it('grows around its own seats in one step, holding the best seats for its size each time', async () => {
     const sale = newSale()
     let group: number[] = []
     for (const size of [1, 2, 3]) {
@@ -157,7 +157,7 @@ describe('a group', () => {
     expect((await venue.keys.range('claim:', 'claim;')).count).toBe(3)
   })
 
-  /** What a till that holds nothing would be given of an empty venue. */
+  /** The seats that a till with no holds would get in an empty auditorium. */
   const bestAlone = async (size: number) => {
     const namespace = venue.cluster.freshNamespace()
     await openSmallVenue(venue.cluster.connection(namespace))
@@ -166,7 +166,7 @@ describe('a group', () => {
     return slotsOf(await alone.selling.hold(alone.seller, { ...newSale(), wanted }))
   }
 
-  it('keeps what it has where there is no larger one', async () => {
+  it('keeps its seats if there is no room for a larger group', async () => {
     await south.selling.hold(south.seller, { ...newSale(), wanted: seats(...range(0, 17)) })
     await north.caughtUp()
     const sale = newSale()
@@ -183,7 +183,7 @@ describe('a group', () => {
     expect(slotsOf(three)).toEqual([17, 18, 19])
   })
 
-  it('takes the next when another till is faster, and gives back nothing before it has that', async () => {
+  it('takes the next best seats after losing a race, and releases nothing until it has them', async () => {
     const sale = newSale()
     const one = await north.selling.hold(north.seller, { ...sale, wanted: best('adult') })
     const own = slotsOf(one)
@@ -199,7 +199,7 @@ describe('a group', () => {
     for (const slot of own) expect(await stateOf(slot)).toBe('free')
   })
 
-  it('is told of as it is when the answer was lost', async () => {
+  it('is reported in its actual state when the response was lost', async () => {
     const sale = newSale()
     const one = await north.selling.hold(north.seller, { ...sale, wanted: best('adult') })
     const instead = slotsOf(one).map(place)

@@ -16,11 +16,11 @@ interface BasketName {
   basketId: string
 }
 
-/** What a supervisor does with the basket of any terminal, even a dead one; each step is audited. */
+/** A supervisor's actions on any terminal's basket, even a crashed terminal's. Each step is audited. */
 export interface BasketSupervision {
-  /** Frees the given places of the basket, or all of them. */
+  /** Releases the given places from the basket, or all of them. */
   free(supervisor: Seller, input: BasketName & { places?: readonly Place[] | undefined }): Promise<void>
-  /** Takes the basket to this terminal. Its time begins anew, unless it `keepsEnd`. */
+  /** Moves the basket to this terminal. Its timer restarts unless `keepsEnd` is set. */
   takeOver(
     supervisor: Seller,
     input: BasketName & { newBasketId: string; orderId: string; keepsEnd?: boolean },

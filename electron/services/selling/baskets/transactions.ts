@@ -6,15 +6,15 @@ import { claimKey, keyspace, type StoredBasket } from '../../../data/keyspace'
 import type { Versioned } from '../../../data/replica'
 
 /*
- * The transactions of a basket, as values. Each compares the owner of every claim it touches and writes or deletes that
- * owner, so that two changes of one basket or one order can never both succeed on the same state.
+ * Builds a basket's transactions as plain values. Each compares the owner of every claim it touches, and writes or
+ * deletes that owner, so that two changes to one basket or order can never both succeed on the same state.
  */
 
 export const ticketTypeKey = (type: TicketType) => keyspace.ticketType.key(type.eventId, type.type)
 export const onSale = (types: readonly Versioned<TicketType>[]): Compare[] =>
   types.map(type => unchanged(ticketTypeKey(type.value), type.modRevision))
 
-/** Takes `dropped` out of a basket; without lines left the basket goes too. Reads back when refused: the basket. */
+/** Removes `dropped` from a basket, and deletes the basket if it is then empty. On failure, reads the basket. */
 export function dropTxn(step: {
   basket: StoredBasket
   basketRevision: number
@@ -31,7 +31,7 @@ export function dropTxn(step: {
   })
 }
 
-/** Rewrites a basket unchanged, so that no earlier message about it can still succeed. */
+/** Rewrites a basket unchanged, so that no earlier request about it can still succeed. */
 export function fenceTxn(basket: StoredBasket, basketRevision: number, leaseId: string): Txn {
   return dropTxn({ basket, basketRevision, dropped: [], leaseId })
 }

@@ -2,8 +2,8 @@ import type { StoredBasket } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 
 /**
- * The name under which a basket waits to be recalled: it was put aside, or a cashier's till has died with it, and the
- * customer comes to another counter. Undefined while it is in use.
+ * The name under which a basket waits to be recalled, either because it was parked or because its till crashed and the
+ * customer will go to another counter. Undefined while it is in use.
  */
 export function waitsAs(
   { replica, terminalId: here }: Uses<'replica' | 'terminalId'>,
@@ -12,7 +12,7 @@ export function waitsAs(
   if (aside) return aside.customerName
   const { presences, terminals, staff } = replica.state
   const { hostedBy = terminalId, name = terminalId } = terminals.get(terminalId) ?? {}
-  // A till that lacks its own presence cannot tell which others run.
+  // A till that cannot see its own presence cannot tell which other tills are running.
   const isDead = presences.has(here) && !presences.has(hostedBy)
   return isDead && staff.has(seller) ? `${name}: ${sellerName}` : undefined
 }

@@ -3,7 +3,7 @@ import type { BlockWhy } from '#shared/selling/block'
 import { keyspace } from '../../../data/keyspace'
 import { keptOf, type ReplicaState } from '../../../data/replica'
 
-/** A quota's holder as the venue has spelled it before, so that capitals and spaces do not make one agency two. */
+/** The existing spelling of a quota's holder, so that differences in case or spacing do not create a second agency. */
 export function holderSpelled(state: ReplicaState, { kind, holder }: Pick<BlockWhy, 'kind' | 'holder'>) {
   if (kind !== 'quota' || !holder) return holder
   const held = [...state.inventories.values()].flatMap(({ areas, unloaded }) =>

@@ -16,15 +16,18 @@ import type { RequiredPlace, Versioned } from '../../../data/replica'
 import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /*
- * The transactions of blocks. A block owns itself: whoever makes one compares that the claim is absent, whoever
- * changes or frees one compares its `mod_revision`. etcd can compare absence over a range of keys, but not presence:
- * one step blocks or frees any number, and changes as many as it has compares for.
+ * Builds the transactions for blocks. A block has no separate owner: creating one asserts that the claim is absent, and
+ * changing or lifting one compares its `mod_revision`. etcd can check a key range for absence but not for presence, so
+ * one step can block or lift any number of places, but can only change as many as it has compares for.
  */
 
 export type BlockClaim = Claim & { state: 'block' }
 export type Guarded = Omit<AdministrativeStep, 'entry'>
 
-/** How many runs of slots are compared, beside the ledger and the areas. 2,000 claims then still fit in two levels. */
+/**
+ * How many runs of slots are compared, in addition to the sequences and the areas. 2,000 claims then still fit in two
+ * levels of nesting.
+ */
 const comparedRuns = 90
 /** How many areas one step may touch. */
 export const areasAtOnce = 10
@@ -34,8 +37,8 @@ export const comparedAtOnce = 100
 const areaKey = (area: Area) => keyspace.area.key(area.eventId, area.areaId)
 
 /**
- * Blocks free places. Reads back when refused: areas, then the claims of the places and of their rivals, in this order.
- * @param step.seenAt the revision at which the caller saw all of them free, or 0
+ * Blocks available places. On failure, reads the areas, then the claims of the places and of their rivals, in that order.
+ * @param step.seenAt the revision at which the caller saw all of them available, or 0
  */
 export function blockStep(step: {
   eventId: string
@@ -49,7 +52,7 @@ export function blockStep(step: {
   const keys = places.map(place => claimKey({ eventId, ...place }))
   const text = keyspace.claim.encode(block)
   return {
-    // An area that is made smaller at the same moment must not get a claim past its end.
+    // An area that is being shrunk concurrently must not get a claim beyond its capacity.
     compare: [
       ...areas.map(area => unchanged(areaKey(area.value), area.modRevision)),
       ...nobodyHas(eventId, slotsOf(rangesOf([...places, ...rivals])), seenAt),
@@ -60,8 +63,8 @@ export function blockStep(step: {
 }
 
 /**
- * Compares that none of `places` has a claim. If there are too many runs for one transaction, it compares instead that
- * no claim between an area's first and last place was written since `seenAt`, when the places were free. That is
+ * Asserts that none of `places` has a claim. If there are too many runs for one transaction, it asserts instead that no
+ * claim between an area's first and last place was written since `seenAt`, when the places were available. That is
  * stricter, and just as safe.
  */
 function nobodyHas(
@@ -83,7 +86,10 @@ const keysOf = (eventId: string, { areaId, first, last }: SlotRange) => ({
   rangeEnd: `${claimKey({ eventId, areaId, slot: last })}\0`,
 })
 
-/** Compares that no claim on `places` was written after `seenAt`. Too many runs widen to areas, and those to the event. */
+/**
+ * Asserts that no claim on `places` was written after `seenAt`. If there are too many runs, the check widens to whole
+ * areas, and then to the whole event.
+ */
 function unwrittenSince(
   eventId: string,
   places: readonly { areaId: string; slot: number }[],
@@ -102,8 +108,8 @@ type ReadBlock = Pick<KeyValue, 'key' | 'modRevision'>
 const asRead = ({ key, modRevision }: ReadBlock) => unchanged(key, modRevision)
 
 /**
- * Frees blocks of one event that are as they were at `seenAt`. A compare over a range misses a block that was deleted,
- * which does no harm here. The first block is compared by itself, so that of two such steps only one is recorded.
+ * Lifts blocks of one event that are unchanged since `seenAt`. A range compare misses deleted blocks, which is harmless
+ * here. The first block is compared individually, so that only one of two concurrent steps is recorded.
  */
 export function unblockStep(eventId: string, blocks: readonly ReadBlock[], seenAt: number): Guarded {
   const places = blocks.map(({ key }) => placeOfClaim(key))
@@ -114,7 +120,7 @@ export function unblockStep(eventId: string, blocks: readonly ReadBlock[], seenA
   return { compare, success: blocks.map(({ key }) => remove(key)) }
 }
 
-/** Rewrites blocks that are as they were read. */
+/** Rewrites blocks, provided that they are unchanged since they were read. */
 export function changeStep(blocks: readonly KeyValue[], change: (block: BlockClaim) => BlockClaim): Guarded {
   return {
     compare: blocks.map(asRead),
@@ -123,9 +129,9 @@ export function changeStep(blocks: readonly KeyValue[], change: (block: BlockCla
 }
 
 /**
- * Turns blocks into holds of a basket, opening it when `basketRevision` is 0: compares as a hold does, but each claim
- * is the block it was read as. Each block is kept as lent.
- * Reads back when refused: basket, ticket types, claims, rivals' claims, in this order.
+ * Turns blocks into holds in a basket, opening it if `basketRevision` is 0. Uses the same compares as a hold, except that
+ * each claim must still be the block that was read. Each block is recorded as lent. On failure, reads the basket, ticket
+ * types, claims and rivals' claims, in that order.
  */
 export function blocksIntoBasketStep(step: {
   basket: StoredBasket
@@ -134,7 +140,7 @@ export function blocksIntoBasketStep(step: {
   blocks: readonly KeyValue[]
   rivals: readonly RequiredPlace[]
   ticketTypes: readonly Versioned<TicketType>[]
-  /** Every ticket type that sells the places or their rivals. They are written again, so that no hold misses this step. */
+  /** Every ticket type that sells the places or their rivals. They are rewritten, so that no hold can miss this step. */
   sellers: readonly KeyValue[]
   leaseId: string
 }): Guarded {

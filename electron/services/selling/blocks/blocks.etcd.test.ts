@@ -41,7 +41,7 @@ const wantedBlock = (slot: number) => {
 }
 
 describe('blocking', () => {
-  it('keeps places from sale, with its audit record at the same revision', async () => {
+  it('takes places off sale, with its audit record at the same revision', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0, 2)), ...press, releaseAt: inAnHour() })
     const claim = await claimOf(1)
     expect(claim).toMatchObject({ state: 'block', ...press, by: 'ines', leaseId: undefined })
@@ -61,7 +61,7 @@ describe('blocking', () => {
     expect(data).toMatchObject({ taken: [{ slot: 2, placeLabel: 'Row A, seat 3', state: 'block' }] })
   })
 
-  it('takes all places or none, and says who has what', async () => {
+  it('blocks all places or none, and reports who has the taken ones', async () => {
     await south.selling.hold(south.seller, { ...newSale(), wanted: seats(4) })
     const data = await refusedWith(
       'SEAT_TAKEN',
@@ -74,7 +74,7 @@ describe('blocking', () => {
     expect(await trail()).toEqual([])
   })
 
-  it('takes two thousand places in one transaction', async () => {
+  it('blocks two thousand places in one transaction', async () => {
     const blocked = await north.selling.blocks.block(by, {
       ...step(range('floor', 0, 1_979), range('hall', 0, 19)),
       ...press,
@@ -85,7 +85,7 @@ describe('blocking', () => {
     expect(new Set(found.map(kv => kv.modRevision)).size).toBe(1)
   })
 
-  it('takes every second place, more runs than a transaction has compares for, and still none that is taken', async () => {
+  it('blocks every second place, with more runs than a transaction can compare, and still never blocks a taken one', async () => {
     const every = (first: number) => Array.from({ length: 400 }, (_, n) => range('floor', first + n * 2))
     await venue.keys.txn({
       compare: [],
@@ -129,7 +129,7 @@ describe('blocking', () => {
     )
   })
 
-  it('reports a claim planted by hand, and neither sells nor blocks nor frees over it', async () => {
+  it('reports a manually planted claim, and does not sell, block or release its place', async () => {
     const key = keyspace.claim.key(eventId, hall.areaId, slotPart(7))
     await venue.keys.txn({ compare: [], success: [put(key, '{"v":1,"state":"mine"}')] })
     await north.caughtUp()
@@ -145,7 +145,7 @@ describe('blocking', () => {
 })
 
 describe('a block', () => {
-  it('is changed and lifted as long as it is one', async () => {
+  it('can be changed and lifted as long as it is still a block', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0, 4)), ...press, releaseAt: inAnHour() })
     await north.selling.blocks.change(by, {
       ...step(range('hall', 0, 1)),
@@ -165,7 +165,7 @@ describe('a block', () => {
     expect(await trail('T02')).toMatchObject([{ action: 'unblocked', detail: { count: 4 } }])
   })
 
-  it('of a thousand places is lifted in one step, also where they are scattered', async () => {
+  it('of a thousand places is lifted in one step, even if they are scattered', async () => {
     const scattered = Array.from({ length: 1_000 }, (_, n) => range('floor', n * 2))
     for (const ranges of [[range('floor', 0, 999)], scattered]) {
       await north.selling.blocks.block(by, { ...step(...ranges), ...press })
@@ -175,7 +175,7 @@ describe('a block', () => {
     expect(await trail()).toHaveLength(4)
   })
 
-  it('is lifted once, however often that is asked for, and however long after', async () => {
+  it('is lifted once, however often or late the request is repeated', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0, 3)), ...press })
     const lift = step(range('hall', 0, 3))
     const both = [north.selling.blocks.unblock(by, lift), north.selling.blocks.unblock(by, lift)]
@@ -188,7 +188,7 @@ describe('a block', () => {
     await refusedWith('NOT_BLOCKED', north.selling.blocks.unblock(by, step(range('hall', 0, 3))))
   })
 
-  it.each([1, 250])('of %i places is not lifted at all if one is sold at the same moment', async count => {
+  it.each([1, 250])('of %i places is not lifted at all if one is sold concurrently', async count => {
     const all = range('floor', 0, count - 1)
     await north.selling.blocks.block(by, { ...step(all), ...press })
     await north.caughtUp()
@@ -204,7 +204,7 @@ describe('a block', () => {
     expect(await claims()).toHaveLength(count)
   })
 
-  it('is not sold if it is lifted at the same moment, and then taken by somebody else', async () => {
+  it('is not sold if it is concurrently lifted and then taken by someone else', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0)), ...press })
     const { administerInTurn } = north.auditLog
     vi.spyOn(north.auditLog, 'administerInTurn').mockImplementationOnce(async planned => {
@@ -217,7 +217,7 @@ describe('a block', () => {
     expect(await claimOf(0)).toMatchObject({ state: 'hold', terminalId: 'T02' })
   })
 
-  it('goes into a basket in one step, opened or already open', async () => {
+  it('moves into a new or existing basket in one step', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0, 4)), ...press })
     await north.caughtUp()
     const sale = newSale()
@@ -253,7 +253,7 @@ describe('a block', () => {
     expect(await claimOf(3)).toMatchObject({ state: 'block' })
   })
 
-  it('goes into one of two baskets that want it', async () => {
+  it('moves into only one of two competing baskets', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0, 19)), ...press })
     await Promise.all([north.caughtUp(), south.caughtUp()])
     for (let slot = 0; slot < 10; slot++) {
@@ -271,8 +271,8 @@ describe('a block', () => {
   })
 })
 
-describe('when the answer is lost', () => {
-  /** Does `work` with the answers to its next two writes lost, though both reach the cluster. */
+describe('when the response is lost', () => {
+  /** Runs `work`, dropping the responses to its next two writes even though both reach the cluster. */
   const unheard = async <T>(work: () => Promise<T>): Promise<T> => {
     const send = north.connection.txn.bind(north.connection)
     let writes = 0
@@ -287,7 +287,7 @@ describe('when the answer is lost', () => {
     return result
   }
 
-  it('a step is done once, and the same step asked for again is the same', async () => {
+  it('a step is applied once, and repeating it gives the same result', async () => {
     const block = { ...step(range('hall', 0, 4)), ...press }
     await unheard(() => north.selling.blocks.block(by, block))
     const { modRevision } = (await claimOf(0)) ?? {}
@@ -307,7 +307,7 @@ describe('when the answer is lost', () => {
     expect((await trail()).map(({ action }) => action)).toEqual(['blocked', 'block-changed', 'unblocked'])
   })
 
-  it('a block is in the basket once', async () => {
+  it('a block is added to the basket once', async () => {
     await north.selling.blocks.block(by, { ...step(range('hall', 0)), ...press })
     await north.caughtUp()
     const into = { ...newSale(), operationId: newId(), wanted: [wantedBlock(0)] }

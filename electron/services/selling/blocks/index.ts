@@ -17,10 +17,10 @@ import { createLifting, type Lifting } from './lifting'
 import { newBlock, requireAhead } from './new-block'
 import { putBackLent } from './put-back'
 
-/** Keeping places from sale. A step sent again with its `operationId` is the same step. */
+/** Takes places off sale. Each step is idempotent for a given `operationId`. */
 export interface Blocks extends Service<'blocks', 'block' | 'change'>, Lifting {}
 
-/** How often a step is tried when somebody else was faster. */
+/** How many times a step is attempted when it loses a race. */
 const tries = 8
 
 type BlocksOptions = Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'auditLog'>
@@ -47,7 +47,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
         })
         if (result.succeeded) return { count: places.length }
         const claims = readBack(result.results).slice(areas.length)
-        // An earlier copy of this very step may have done it.
+        // An earlier attempt at this same step may have succeeded.
         if (claims.some(kv => kv && blockIn(kv)?.operationId === operationId)) return { count: places.length }
         const taken = takenPlaces([...places, ...rivals], claims)
         if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
@@ -58,7 +58,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
   }
 }
 
-/** Changes blocks in parts of a hundred, each part whole. A refusal on the way says which places are changed already. */
+/** Changes blocks in atomic batches of a hundred. A refusal partway through reports which places have already been changed. */
 async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', 'change'>) {
   const { connection, auditLog } = options
   const { eventId, kind, reason, holder, stays, releaseAt } = step
@@ -103,7 +103,8 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
 }
 
 /**
- * The places and their rivals as this terminal knows them, and the revision at which all of them are free there, or 0.
+ * The places and their rivals according to this terminal's replica, and the revision at which all of them are available
+ * there, or 0.
  * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`, `SEAT_TAKEN`
  */
 function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonly SlotRange[]) {

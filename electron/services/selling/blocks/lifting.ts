@@ -13,11 +13,11 @@ import { placeOfClaim, unblockStep } from './block-transactions'
 import { entry } from './entry'
 import { putBackLent } from './put-back'
 
-/** Frees blocks, up to 2,000 of an event in one transaction. */
+/** Lifts blocks, up to 2,000 for one event per transaction. */
 export interface Lifting extends Service<'blocks', 'unblock'> {
-  /** Frees expired blocks that are as the replica shows them now. @returns how many were freed */
+  /** Lifts expired blocks that still match the replica. @returns how many were lifted */
   releaseDue(due: readonly { key: string; modRevision: number }[]): Promise<number>
-  /** Frees places that were due at the revision `seenAt`, unless they, their event or the rules have changed since. */
+  /** Releases places that were due at the revision `seenAt`, unless they, their event or the rules have changed since. */
   releaseByRule(eventId: string, places: readonly Place[], seenAt: number): Promise<void>
 }
 
@@ -25,7 +25,7 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
   const { connection, replica, terminalId, auditLog } = options
   return {
     async unblock(by, { eventId, ranges, ...step }) {
-      // Earlier releases freed in numbered parts, and a page may repeat a step of theirs.
+      // Earlier releases lifted blocks in numbered batches, and the UI may retry one of their steps.
       const operationId = `${step.operationId}.1`
       const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
       await auditLog.settled()
@@ -35,7 +35,7 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
         const { blocks, others } = await readBlocks(connection, places)
         if (others.length > 0) {
           if (await auditLog.wasAdministered(operationId)) return { count: places.length }
-          // A lent place may have come back this instant, and gets its block in the next attempt.
+          // A lent place may have only just been returned, and will have its block by the next attempt.
           await caughtUp(options)
           if (attempt === 1 && replica.state.revision > seenAt) continue
           throw new Refusal('NOT_BLOCKED', { places: others })

@@ -13,7 +13,7 @@ export function requireAhead({ clock }: Uses<'clock'>, instant: string | null | 
   if (instant && Date.parse(instant) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
 }
 
-/** A block that is made after its kind's time stays: its rule would undo the manager's step at once. */
+/** A block created after its kind's release time is marked to stay, or the rule would immediately undo the manager's action. */
 export function newBlock(
   { replica: { state }, clock }: Uses<'replica' | 'clock'>,
   by: Actor,

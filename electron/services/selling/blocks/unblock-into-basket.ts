@@ -15,7 +15,7 @@ import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import { venueClockMs } from '../../../terminal/venue-clock'
 import type { HoldLeases } from '../baskets/hold-lease'
-import { manualTicketBaskets } from '../baskets/manual-ticket-basket'
+import { emptyBaskets } from '../baskets/empty-basket'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import { ticketTypeKey } from '../baskets/transactions'
 import { choose } from '../places/choose'
@@ -25,7 +25,7 @@ import type { Seller } from '../seller'
 import { blocksIntoBasketStep, comparedAtOnce } from './block-transactions'
 import { putBackLent } from './put-back'
 
-/** Taking blocked places into a basket of this terminal, so that nobody else can have them in between. */
+/** Moves blocked places straight into a basket at this terminal, so that no one else can take them in between. */
 export interface UnblockIntoBasket {
   unblockIntoBasket(by: Seller, step: Unblocking & { basketId: string; orderId: string }): Promise<OpenBasket>
 }
@@ -35,15 +35,15 @@ interface Unblocking {
   wanted: readonly WantedBlock[]
   /** Takes only blocks of this kind. */
   kind?: BlockKind
-  /** Takes only blocks that their kind lets this role sell. */
+  /** Takes only blocks of a kind that this role may sell. */
   role?: Role
 }
 
 export type WantedBlock = Omit<PlaceSelection & { pick: 'slot' }, 'pick'>
 
-/** How often the step is tried when a block or a ticket type is edited concurrently. */
+/** How many times the step is attempted when a block or a ticket type is edited concurrently. */
 const tries = 8
-/** The ledger and the basket, and room to nest the writes. */
+/** Compares reserved for the sequences, the basket and nesting the writes. */
 const ownCompares = 8
 
 interface UnblockIntoBasketOptions
@@ -56,10 +56,10 @@ interface UnblockIntoBasketOptions
 
 export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): UnblockIntoBasket {
   const { auditLog, leases, baskets } = options
-  const manualTicket = manualTicketBaskets(options)
+  const emptyBasket = emptyBaskets(options)
 
   return {
-    // Take the ledger's turn first, then the basket's, in the same order as a sale.
+    // Lock the sequences first, then the basket, in the same order as a sale.
     unblockIntoBasket: (by, { basketId, orderId, ...step }) =>
       auditLog.inTurn(() =>
         baskets.inTurn(basketId, async () => {
@@ -68,7 +68,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
           if (known) await baskets.makeCertain(known)
           baskets.refuseSpent(basketId)
           if (known?.stored.stepId === step.operationId) return known
-          const basket = known ?? (await manualTicket(by, basketId, orderId))
+          const basket = known ?? (await emptyBasket(by, basketId, orderId))
           try {
             for (let attempt = 1; !(await tryOnce(options, by, basket, step)); attempt++)
               if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: basketId })
@@ -76,7 +76,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
           } catch (error) {
             if (isUnanswered(error)) {
               leases.distrust(basket.leaseId)
-              // A basket that may or may not exist is never reopened under this id. Its lease is left to end.
+              // A basket that may or may not exist is never reopened under this id. Its lease is left to expire.
               if (known) known.outcomeUnknown = true
               else baskets.spend(basketId)
             }
@@ -90,7 +90,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
   }
 }
 
-/** One try. @returns whether the basket has the places; if not, a retry may succeed. */
+/** Makes one attempt. @returns whether the basket has the places; if not, a retry may succeed. */
 async function tryOnce(
   options: UnblockIntoBasketOptions,
   by: Seller,
@@ -156,7 +156,8 @@ async function sellersOf(
 
 /**
  * The blocks on `places`.
- * @throws Refusal `NOT_BLOCKED` naming those that have none; `FORBIDDEN` or `NOT_ON_SALE` by their kind's rule
+ * @throws Refusal `NOT_BLOCKED` listing the places without a block; `FORBIDDEN` or `NOT_ON_SALE` according to the rule
+ * for the block's kind
  */
 async function blocksOn(
   { connection, replica }: UnblockIntoBasketOptions,

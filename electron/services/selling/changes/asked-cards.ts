@@ -7,9 +7,9 @@ import type { PlanStep } from './step-plan'
 import { paymentsOf } from './tenders'
 
 /**
- * Adds a pending card payment for an exchange's extra cost. The order stores it before the device is asked, so that no
- * crash forgets a charge. The exchange or the device's final answer ends it.
- * @throws Refusal `ORDER_IS` while another card of the order is pending
+ * Adds a pending card payment for an exchange's extra cost. It is stored on the order before the card terminal is
+ * contacted, so that a crash cannot lose a charge. The exchange or the card terminal's final response resolves it.
+ * @throws Refusal `ORDER_IS` while another card payment on the order is pending
  */
 export function askCardPlan(step: {
   operationId: string
@@ -35,7 +35,7 @@ export function askCardPlan(step: {
   }
 }
 
-/** The order's payments, without the pending card if `paid` now covers it. */
+/** The order's payments, without the pending card payment if `paid` now covers it. */
 export function withoutAsked(
   order: Order,
   paid: readonly Pick<Payment, 'method' | 'amountMinor'>[],
@@ -47,7 +47,7 @@ export function withoutAsked(
   return isPaid ? order.payments.filter(payment => payment !== asked) : order.payments
 }
 
-/** Adds `order` to, or removes it from, the ledger's list of orders that wait for this terminal's card device. */
+/** Adds `order` to, or removes it from, the list in `sequences` of orders waiting for this till's card terminal. */
 export function withAsked(sequences: Sequences, terminalId: string, order: Order): Sequences {
   const { asked = [] } = sequences
   const waits = openCard(order)?.askedAt === terminalId

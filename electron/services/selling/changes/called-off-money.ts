@@ -10,7 +10,7 @@ import type { Seller } from '../seller'
 import { asPaid } from './refunds'
 import type { Other, PlanStep, StepNumbers, StepPlan } from './step-plan'
 
-/* Further ways for the money of a cancelled or postponed performance. None of them touches a drawer. */
+/* Other ways to settle the refunds for a cancelled or postponed performance. None of them touches a drawer. */
 
 /** @throws Refusal `EDITED_MEANWHILE` if nothing is due any more, `CODE_TAKEN` */
 export const toGiftCardPlan =
@@ -25,18 +25,18 @@ export const toGiftCardPlan =
   })
 
 export interface Rebooking {
-  /** The step that took the tickets. */
+  /** The step that cancelled the tickets. */
   lostIn: string
   newOrderId: string
-  /** The order that an earlier try began, and that can no longer be made. */
+  /** The order that an earlier attempt started, and that can no longer be created. */
   insteadOf: string | undefined
   code: string
   costsMinor: number
 }
 
 /**
- * Names the one order that replaces lost tickets, and puts their money on the gift card that will pay for it.
- * @throws Refusal `EDITED_MEANWHILE` if the money has left, or another till was faster
+ * Records the single order that replaces cancelled tickets, and puts their value on the gift card that will pay for it.
+ * @throws Refusal `EDITED_MEANWHILE` if the money has already been refunded, or another till won the race
  */
 export const rebookingPlan =
   (by: Seller, { lostIn, newOrderId, insteadOf, code, costsMinor }: Rebooking): PlanStep =>
@@ -58,12 +58,15 @@ export const rebookingPlan =
   }
 
 export interface BankPayment {
-  /** The steps that made the money due. */
+  /** The steps that made the refund due. */
   lostIn: readonly string[]
   reference: string
 }
 
-/** Money for a card is booked as a transfer too: it has left the bank account, and no till's terminal knows of it. */
+/**
+ * A refund due to a card is also recorded as a transfer, because it left the bank account without going through a card
+ * terminal.
+ */
 export const paidByBankPlan =
   (by: Seller, { lostIn, reference }: BankPayment): PlanStep =>
   (order, numbers) => {
@@ -77,7 +80,7 @@ export const paidByBankPlan =
     return { ...paid, isUnattended: true }
   }
 
-/** Books what an agency has refunded of the money that these steps made due. */
+/** Records an agency's payment of the refunds that these steps made due. */
 export const paidByAgencyPlan =
   (by: Seller, { lostIn }: Pick<BankPayment, 'lostIn'>): PlanStep =>
   (order, numbers) => {
@@ -94,7 +97,10 @@ export interface ShopRefund {
   reference: string
 }
 
-/** Books a refund that a shop makes, the way the money came. @throws Refusal `ORDER_IS` unless it is due from that shop */
+/**
+ * Records a refund that a shop makes to the original payment method. @throws Refusal `ORDER_IS` unless it is due from
+ * that shop
+ */
 export const paidByShopPlan =
   (by: Seller, { shop, refundId, reference }: ShopRefund): PlanStep =>
   (order, numbers) => {

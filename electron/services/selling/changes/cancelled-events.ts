@@ -14,10 +14,10 @@ import { dueBack } from './ways-back'
 const reason = 'The event was cancelled'
 
 /**
- * Applies a cancelled event to one order. The event's tickets are refunded the way they were paid; tickets for other
- * events stay. The customer is not at a counter, so only gift cards are credited at once. Other money is due until
- * somebody pays it back. A reservation keeps its other events, or is released if it has none.
- * @throws Refusal `ORDER_IS` while the order waits for a card device, or if it has no ticket for the event
+ * Applies an event's cancellation to one order. The event's tickets are refunded to their original payment methods;
+ * tickets for other events are kept. The customer is not at a counter, so only gift cards are credited immediately, and
+ * the rest is recorded as a refund due. A reservation keeps its other events, or is released if it has none.
+ * @throws Refusal `ORDER_IS` while the order is waiting for a card device, or if it has no ticket for the event
  */
 export function cancelledEventPlan(
   connection: Connection,
@@ -56,8 +56,8 @@ export function cancelledEventPlan(
 }
 
 /**
- * Does the same for some tickets of a postponed event, whose owners cannot come.
- * @throws Refusal `APPROVAL_NEEDED` for tickets that the postponement does not cover: they need an ordinary refund
+ * Does the same for selected tickets to a postponed event, when their holders cannot attend.
+ * @throws Refusal `APPROVAL_NEEDED` for tickets that the postponement does not cover, which need an ordinary refund
  */
 export function giveUpPlan(
   connection: Connection,
@@ -79,7 +79,7 @@ export function giveUpPlan(
   }
 }
 
-/** A clash has no `lines`, and gives its article back. */
+/** A double sale has no `lines`, so its merchandise item is refunded instead. */
 async function takenBack(
   connection: Connection,
   by: Seller,

@@ -11,20 +11,21 @@ import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { paymentsOf, requirePaid, type CollectionTender } from './tenders'
 
 /*
- * Cards outside the drawer. Each card is a separate payment, pending until its device gives a final answer (its "last
- * word"). The cards are asked one at a time. The order is `paying` until none is left, and keeps its places.
+ * Card payments, which bypass the cash drawer. Each card is a separate payment, pending until its device reports a final
+ * result (`LastWord`). Cards are charged one at a time. Until all are settled, the order is `paying` and keeps its
+ * places.
  */
 
 /** The outcome of a card payment, reported by the device or by a supervisor who checked the device. */
 export type CardPaymentResolution = {
-  /** Names the card, so that a late answer is not applied to the next card. */
+  /** Identifies the payment, so that a late result is not applied to the next card. */
   paymentId: string
   outcome: 'charged' | 'not-charged' | 'refund-due'
   reference?: string | undefined
   cardLastFour?: string | undefined
 } & ({ by: 'device' } | { by: 'supervisor'; reason: string })
 
-/** The order's open card. @throws Refusal `ORDER_IS` unless that card is `paymentId` */
+/** The order's pending card payment. @throws Refusal `ORDER_IS` unless that payment is `paymentId` */
 function requireOpen(order: Order, paymentId: string): Payment {
   const card = openCard(order)
   if (card?.paymentId !== paymentId)
@@ -79,13 +80,13 @@ export function paidOr(
 }
 
 /**
- * Takes the last word on the card that an order waits for:
- * - `charged`: the next card is asked, or the order is sold;
- * - `not-charged`: the customer has no other way to pay, and the order is let go;
- * - `refund-due`: it is let go, but this card was charged.
+ * Applies the final result of an order's pending card payment:
+ * - `charged`: the next card is charged, or the order is sold;
+ * - `not-charged`: the customer has no other way to pay, so the order is released;
+ * - `refund-due`: the order is released although this card was charged.
  *
- * What was charged for an order that is let go is due back, and what gift cards paid is credited to them again. Deposits
- * stay. A card that was asked for an exchange leaves the order as it is.
+ * When an order is released, its card charges become refunds due and its gift cards are credited again. Deposits are
+ * kept. A card payment for an exchange leaves the order unchanged.
  */
 export function settlePaymentPlan(
   connection: Connection,
@@ -133,7 +134,7 @@ export function settlePaymentPlan(
   }
 }
 
-/** The reservation as it was before the articles that its guest chose at the counter. */
+/** The reservation without the merchandise that the customer added at the counter. */
 function withoutAddedGoods(order: Order): Order {
   const { goods = [], ...rest } = order
   const kept = goods.filter(({ addedIn }) => addedIn === undefined)
@@ -142,9 +143,9 @@ function withoutAddedGoods(order: Order): Order {
 }
 
 /**
- * Replaces a card that was not charged with cash, a gift card, or another card, which is asked next. The order keeps
- * its places between the device's refusal and the customer's next try.
- * @throws Refusal `PAYMENT_WRONG` unless that is exactly what the card was to pay
+ * Replaces a failed card payment with cash, a gift card, or another card, which is charged next. The order keeps its
+ * places between the decline and the customer's next attempt.
+ * @throws Refusal `PAYMENT_WRONG` unless the replacement equals the card's amount
  */
 export function payInsteadPlan(
   connection: Connection,
@@ -172,7 +173,10 @@ export function payInsteadPlan(
   }
 }
 
-/** Change that the cashier still holds counts as handed over for the new cash, which then carries all the change. */
+/**
+ * Change that the cashier has not yet handed over is treated as tendered for the new cash payment, which then records all
+ * the change.
+ */
 function withChangeUsed(payments: readonly Payment[], tenders: readonly CollectionTender[]) {
   const cash = tenders.findLast(tender => tender.method === 'cash')
   if (!cash) return { payments, tenders }

@@ -14,11 +14,11 @@ import { sendUntilAnswered, unlessFull } from '../send'
 import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
 import { planned, type LoadedOrder } from './step-transaction'
 
-/** Carries out steps on existing orders, each exactly once. */
+/** Applies steps to existing orders, each exactly once. */
 export interface OrderChanger {
   /**
-   * @throws Refusal what `plan` throws; `NOT_FOUND`; `APPROVAL_NEEDED` if a required approval is missing;
-   * `EDITED_MEANWHILE` when others were always faster.
+   * @throws Refusal any that `plan` throws; `NOT_FOUND`; `APPROVAL_NEEDED` if a required approval is missing;
+   * `EDITED_MEANWHILE` if every attempt lost a race.
    */
   change(by: Approved, step: StepId, plan: PlanStep): Promise<Order>
   /**
@@ -26,15 +26,15 @@ export interface OrderChanger {
    * step. It is not called if the step is already done.
    */
   changeAfter(step: StepId, prepare: (work: OrderChangeRunner) => Promise<Order>): Promise<Order>
-  /** The order after the step, or undefined once the step can never be carried out. */
+  /** Returns the order after the step, or undefined once it is certain that the step will never be applied. */
   settle(step: StepId): Promise<Order | undefined>
 }
 
 type OrderChangeRunner = (by: Approved, plan: PlanStep) => Promise<Order>
 
-/** How long a step without an answer is sent again before the page is told that its outcome is unknown. */
+/** How long an unanswered step is resent before its outcome is reported to the page as unknown. */
 const resendForMs = 8_000
-/** How often a step is planned anew because the order, the ledger or another key moved. */
+/** Maximum attempts to plan a step when the order, the terminal's sequences or another key keeps changing. */
 const planTries = 12
 
 interface OrderChangerOptions extends TerminalParts {
@@ -42,15 +42,15 @@ interface OrderChangerOptions extends TerminalParts {
 }
 
 /**
- * Each transaction compares the order's revision and writes the step's id into the order. So at most one copy of a step
- * succeeds, and the order shows whether one did. "Not done" is reported only when no copy is in flight, when the order
- * or the ledger has moved past every copy, or after a fence, which rewrites the order unchanged.
+ * Each transaction compares the order's revision and writes the step's id into the order, so at most one copy of a step
+ * succeeds and the order shows whether one did. "Not done" is reported only when no copy is in flight, when a change to
+ * the order or the terminal's sequences has made every copy stale, or after a fence, which rewrites the order unchanged.
  */
 export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
   const { auditLog, journal } = options
   const running = new Map<string, Promise<Order>>()
 
-  /** A retry, during or after the step, is the same step. */
+  /** Idempotent: a retry during or after the step does not repeat it. */
   const changeAfter: OrderChanger['changeAfter'] = (step, prepare) => {
     const already = running.get(step.operationId)
     if (already) return already
@@ -64,7 +64,7 @@ export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
         try {
           return await prepare((by, plan) => once(options, by, step, plan, before))
         } catch (error) {
-          // This try was refused before sending, but a copy of an earlier try may still arrive. Fence it first.
+          // This attempt was refused before sending, but a copy of an earlier attempt may still arrive. Fence it first.
           if (!(error instanceof Refusal) || !journal.openSteps.has(step.operationId)) throw error
           const made = await fence(options, step)
           if (made) return made
@@ -107,7 +107,7 @@ async function once(
   const { journal, auditLog, connection, clock, log } = options
   const { orderId, operationId } = step
   let before = asRead
-  // A copy of an earlier try, perhaps of an earlier run of this terminal, may still arrive.
+  // A copy of an earlier attempt, perhaps from a previous run of this terminal, may still arrive.
   let outcomeUnknown = journal.openSteps.has(operationId)
   let begun = outcomeUnknown
 
@@ -173,14 +173,14 @@ async function once(
     }
     return deny(new Refusal('EDITED_MEANWHILE', { what: orderId }))
   } catch (error) {
-    // No copy is out that could still be carried out.
+    // No copy that could still be applied is in flight.
     if (error instanceof ClusterFailure && !isUnanswered(error) && !outcomeUnknown)
       await noteEnd(options, step, undefined)
     throw error
   }
 }
 
-/** Returns the order if the full cluster has applied the step that it complained of. */
+/** Returns the order if the step was applied even though the cluster reported that it is out of space. */
 async function afterFullCluster(options: OrderChangerOptions, step: StepId): Promise<Order> {
   const { order } = await stored(options, step.orderId)
   const done = isDone(order, step.operationId) ? order : undefined

@@ -21,7 +21,7 @@ async function reserve(page: TerminalClient, ...slots: number[]) {
   return (await page.selling.reserve({ ...(await holdSeats(page, ...slots)), until })).order
 }
 
-it('takes a ticket out, makes one a child’s, moves one and adds one, and the deposit follows', async () => {
+it('removes, moves and adds a ticket, changes one to a child price, and adjusts the deposit', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page, cashier } = venue
   const order = await reserve(cashier, 0, 1, 2)
@@ -34,7 +34,7 @@ it('takes a ticket out, makes one a child’s, moves one and adds one, and the d
   expect([ticketsOf(moved), restMinor(moved)]).toEqual([['0 adult', '2 adult', '3 adult'], 50_00])
   await reserve(page, 1)
 
-  // The deposit is now more than the tickets cost, and giving money back needs a supervisor.
+  // The deposit now exceeds the cost of the tickets, and a refund needs supervisor approval.
   const children = { retype: { places: at(0, 2, 3), priceType: 'child' } }
   await refused(change(children), 'APPROVAL_NEEDED')
   const cheaper = await change(children, page)
@@ -48,7 +48,7 @@ it('takes a ticket out, makes one a child’s, moves one and adds one, and the d
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-it('drops the articles of a collection whose card is given up', async () => {
+it('drops the merchandise added at collection when the card payment is abandoned', async () => {
   await using venue = await startGoodsVenue()
   const { cashier } = venue
   const order = await reserve(cashier, 0)
@@ -90,7 +90,7 @@ it('collects some tickets now and the rest later', async () => {
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-it('lets two tills change one reservation, and refuses the second of two changes to one thing', async () => {
+it('lets two tills change one reservation, and refuses the second of two conflicting changes', async () => {
   await using venue = await startGoodsVenue()
   const pages = [venue.cashier, (await venue.start()).cashier]
   const order = await reserve(venue.cashier, 0, 1, 2, 3)

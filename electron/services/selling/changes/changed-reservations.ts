@@ -32,8 +32,8 @@ type ReservationChange = Pick<Input<'orders', 'changeReservation'>, 'without' | 
 }
 
 /**
- * Takes tickets out of a reservation, adds those of a basket, or gives some another price type. Deposits above the new
- * total are due back.
+ * Removes tickets from a reservation, adds a basket's tickets, or changes the price type of some. Any deposit above the
+ * new total becomes a refund due.
  * @throws Refusal `PRICE_NOT_MET` if a group or a party becomes too small for its price; `NO_TICKET_LEFT`
  */
 export function changeReservationPlan(
@@ -60,7 +60,7 @@ export function changeReservationPlan(
     if (lines.length === 0) throw new Refusal('NO_TICKET_LEFT', {})
     if (lines.length > largestGroup)
       throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneBasket(), limit: largestGroup })
-    // A part that was split off a group is below the group's terms from its beginning.
+    // A reservation split off from a group may have been below the group's minimum size from the start.
     requirePricesMet(lines, unmetPrice(order.lines) ? order.lines : [])
     const { order: after, others = [] } = await withDepositsBack(connection, by, changed, numbers)
     return {
@@ -78,7 +78,7 @@ function lessDonations({ goods = [], ...order }: Order): Order {
   return { ...order, ...(staying.length > 0 && { goods: staying }), totalMinor }
 }
 
-/** Season tickets change as a whole, to their package's price. */
+/** A season ticket is repriced as a whole, using its package's price. */
 function withPriceTypes(state: ReplicaState, lines: readonly TicketLine[], priceType: string): TicketLine[] {
   const packages = [...keptOf(state, keyspace.package).values()]
   const alone = (line: TicketLine) => {

@@ -7,14 +7,17 @@ import type { AgoMs } from '../../settings'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
-/** Which payment was written down wrong, and how long after it that may still be put right. */
+/** The payment that was recorded incorrectly, and the time limit for correcting it. */
 interface Correction {
   paymentId: string
   agoMs: AgoMs
   correctWithinMs: number
 }
 
-/** Cash that was booked as card, or the other way round: the sum stays, the method is put right, also of what is due back. */
+/**
+ * Corrects cash that was recorded as card, or vice versa. The amount is unchanged; the method is corrected on the payment
+ * and on any refund due.
+ */
 export function correctPaymentPlan(
   step: Correction & { method: Extract<PaymentMethod, 'cash' | 'card'>; voidWithinMs: number },
 ): PlanStep {
@@ -33,7 +36,7 @@ export function correctPaymentPlan(
     const due = dueFor(order, payment)
     const refunds = order.refunds.map(refund => (due.includes(refund) ? { ...refund, method } : refund))
     return {
-      // Somebody else may have corrected it a moment ago. Then its rounding must stay.
+      // Another user may have just corrected it, in which case its rounding must be kept.
       order: method === payment.method ? order : withPayment({ ...order, refunds }, payment, after),
       action: 'payment-corrected',
       corrects: payment,
@@ -81,7 +84,7 @@ function correctable(
   { paymentId, agoMs, correctWithinMs }: Correction,
   methods: readonly PaymentMethod[],
 ): Payment {
-  // An order that has ended can be corrected until its money has gone back.
+  // A voided or released order can be corrected until its refunds have been paid.
   const ended = order.refunds.some(({ status }) => status === 'due') ? (['void', 'released'] as const) : []
   requireStatus(order, 'sold', 'reserved', ...ended)
   const payment = order.payments.find(each => each.paymentId === paymentId && each.status === 'captured')

@@ -26,7 +26,7 @@ const settle = (page: TerminalClient, order: Order, outcome: 'charged' | 'not-ch
     outcome,
   })
 
-it('takes deposits by any tender, each with a receipt, and collects only the rest', async () => {
+it('takes deposits by any tender, each with a receipt, and collects only the balance', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const sale = { ...(await holdSeats(page, 0, 1)), until: inTwoDays(), goods: [aGift('G1', 20_00)] }
@@ -44,7 +44,7 @@ it('takes deposits by any tender, each with a receipt, and collects only the res
   expect(paidOn.payments.map(({ receipt }) => receipt?.slice(-2))).toEqual(['01', '02', undefined, '03'])
   expect(await venue.figures()).toMatchObject({ tickets: [], heldMinor: 60_00, expectedMinor: 110_00 })
 
-  // A card that fails for the rest leaves the deposits as they are.
+  // A failed card payment for the balance leaves the deposits unchanged.
   const collect = (payments: Parameters<typeof page.orders.collect>[0]['payments']) =>
     page.orders.collect({ ...stepOn(order), payments })
   const failed = await settle(page, await collect([{ method: 'card', amountMinor: 40_00 }]), 'not-charged')
@@ -60,7 +60,7 @@ it('takes deposits by any tender, each with a receipt, and collects only the res
   expect(await page.codes.gift({ code: 'G1' })).toMatchObject({ balanceMinor: 20_00 })
 })
 
-it('keeps a reservation with a deposit past its end, and makes the money due back when it is let go', async () => {
+it('keeps a reservation with a deposit past its deadline, and records a refund due when it is released', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page, cashier } = venue
   await page.codes.issueGift({ operationId: newId(), code: 'G1', amountMinor: 5_00, currency: 'EUR' })
@@ -87,7 +87,7 @@ it('keeps a reservation with a deposit past its end, and makes the money due bac
   expect(await venue.figures(shift)).toMatchObject({ heldMinor: -15_00, expectedMinor: 90_00 })
 })
 
-it('makes a deposit due back when its event is cancelled', async () => {
+it('records a deposit as a refund due when its event is cancelled', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const order = await reserve(page, 0)
@@ -98,7 +98,7 @@ it('makes a deposit due back when its event is cancelled', async () => {
     .toMatchObject({ status: 'released', refunds: [{ status: 'due', method: 'cash', amountMinor: 10_00 }] })
 })
 
-it('needs a supervisor to void a pick-up that had a deposit, however soon', async () => {
+it('always needs a supervisor to void a collection that had a deposit', async () => {
   await using venue = await startGoodsVenue()
   const { manager, cashier } = venue
   const order = await reserve(cashier, 0)
@@ -108,7 +108,7 @@ it('needs a supervisor to void a pick-up that had a deposit, however soon', asyn
   expect(await manager.orders.void(stepOn(order))).toMatchObject({ status: 'void' })
 })
 
-it('keeps what is split off a reservation with a deposit until its performance begins', async () => {
+it('keeps tickets split off from a reservation with a deposit until their performance begins', async () => {
   await using venue = await startGoodsVenue()
   const { cashier } = venue
   const order = await reserve(cashier, 0, 1, 2)

@@ -12,8 +12,9 @@ import { paymentsOf, type CollectionTender } from './tenders'
 import { dueBack } from './ways-back'
 
 /**
- * Takes a part of what a reservation or an invoice costs. The order stays reserved; a card waits for its device first.
- * @throws Refusal `DEPOSIT_TOO_HIGH` unless something is left to pay afterwards
+ * Takes a part payment for a reservation or an invoice. The order stays reserved; a card payment first waits for its
+ * device.
+ * @throws Refusal `DEPOSIT_TOO_HIGH` unless a balance remains afterwards
  */
 export function depositPlan(
   connection: Connection,
@@ -32,7 +33,10 @@ export function depositPlan(
   }
 }
 
-/** Makes the deposits due back that an unpaid order no longer needs: all if it is released, else those above its total. */
+/**
+ * Turns an unpaid order's excess deposits into refunds due: all of them if the order is released, otherwise the amount
+ * above its total.
+ */
 export async function withDepositsBack(
   connection: Connection,
   by: Seller,

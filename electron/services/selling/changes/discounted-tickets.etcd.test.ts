@@ -10,8 +10,8 @@ import { smallVenue } from '../../../tools/testing/venue'
 import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 /*
- * Money of tickets that were made cheaper, given back and exchanged, in a venue with a fee of 1.50 a ticket and 23 % of
- * tax in every price. The recital costs 40.00, for a child 20.00; the evening is another event.
+ * Amounts for discounted, refunded and exchanged tickets, in a venue with a fee of 1.50 per ticket and 23 % tax included
+ * in every price. The recital costs 40.00, or 20.00 for a child; `evening` is a second event.
  */
 
 const { eventId, hall } = smallVenue
@@ -75,7 +75,7 @@ async function exchange(orderId: string, from: number[], wanted: ReturnType<type
 }
 
 describe('a discount, after an exchange', () => {
-  it('takes no more off the new tickets than they cost, and the fee stays due', async () => {
+  it('never exceeds the price of the new tickets, and the fee is still charged', async () => {
     await takesOff('FIFTY', 50_00)
     const { orderId } = await sold(seats(0, 1), ['FIFTY'])
     const order = await exchange(orderId, [0, 1], child(2, 3))
@@ -83,7 +83,7 @@ describe('a discount, after an exchange', () => {
     expect(paidPricesMinor(order)).toEqual([0, 0])
   })
 
-  it('gives nobody back more than was taken, though a ticket of it was given back before', async () => {
+  it('never causes a refund above the amount paid, even if a ticket was refunded earlier', async () => {
     await takesOff('FIFTY', 50_00)
     const { orderId } = await sold(seats(0, 1), ['FIFTY'])
     await refund(orderId, [place(0)], 15_00)
@@ -94,7 +94,7 @@ describe('a discount, after an exchange', () => {
 })
 
 describe('a voucher for one event', () => {
-  it('takes nothing off the tickets of another, however many are used together', async () => {
+  it('does not discount tickets for another event, however many vouchers are combined', async () => {
     await takesOff('ONE', 30_00, [eventId])
     await takesOff('TWO', 30_00, [eventId])
     const order = await sold([...seats(0), eveningSeat(0)], ['ONE', 'TWO'])
@@ -104,7 +104,7 @@ describe('a voucher for one event', () => {
     })
   })
 
-  it('gives back what was paid for each ticket: nothing for the one it paid for, all for the other', async () => {
+  it('refunds the amount paid for each ticket: nothing for the one it covered, the full price for the other', async () => {
     await takesOff('ONE', 40_00, [eventId])
     const { orderId } = await sold([...seats(0), eveningSeat(0)], ['ONE'])
     await expect(refund(orderId, [place(0)], 1)).rejects.toMatchObject({
@@ -114,7 +114,7 @@ describe('a voucher for one event', () => {
     await refund(orderId, [eveningPlace(0)], hallTicket.priceMinor)
   })
 
-  it('is used once for each of its halves in turn: half of a half is a quarter', async () => {
+  it('is applied after any earlier voucher, so two half-price vouchers leave a quarter', async () => {
     const half = { kind: 'percentage' as const, basisPoints: 5_000 }
     for (const code of ['HALF', 'AGAIN'])
       await venue.keys.txn({

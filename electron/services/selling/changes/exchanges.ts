@@ -21,14 +21,14 @@ import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
 import { paymentsOf, type RefundMethod, requirePaid, type CollectionTender } from './tenders'
 
 /**
- * How many tickets one order may exchange in all. It keeps what was exchanged, and has to fit beside its claims into
- * the 1.5 MiB that etcd takes in one request.
+ * The total number of tickets that one order may exchange. The order stores its exchange history, and must fit into
+ * etcd's 1.5 MiB request limit together with its claims.
  */
 const exchangedAtMost = 10_000
 
 /**
- * Exchanges tickets for others that a basket of this terminal holds: an exchange, a reseat where they cost the same, an
- * upgrade where they cost more. The difference is paid or given back in the same transaction.
+ * Exchanges tickets for those held in one of this terminal's baskets. This also covers a reseat (same price) and an
+ * upgrade (higher price). The difference is paid or refunded in the same transaction.
  * @throws Refusal `LIMIT_EXCEEDED` if the order has no room for another exchange; `REFUND_TOO_HIGH` if earlier refunds
  * have left less money than the difference; `PRICE_NOT_MET`
  */
@@ -41,7 +41,7 @@ export function exchangePlan(
     from: readonly Place[]
     basket: OpenBasket
     payments: readonly CollectionTender[]
-    /** Where the difference goes when the new tickets cost less. Default: the way it came. */
+    /** How to refund the difference when the new tickets cost less. Defaults to the original payment method. */
     to?: RefundMethod | undefined
   },
 ): PlanStep {
@@ -49,7 +49,7 @@ export function exchangePlan(
   return async (order, numbers) => {
     requireStatus(order, 'sold')
     if (basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
-    // The performance may have moved to another plan while the card for the difference was charged.
+    // The performance may have moved to another seating plan while the difference was being charged to the card.
     const given = requireKept(
       order,
       from.map(place => placeNow(order, place)),
@@ -97,7 +97,7 @@ export function exchangePlan(
   }
 }
 
-/** How many tickets an exchange is about: as many as it gives, or takes, whichever is more. */
+/** The size of an exchange: the number of tickets returned or issued, whichever is greater. */
 const tickets = ({ from, to }: { from: readonly unknown[]; to: readonly unknown[] }) =>
   Math.max(from.length, to.length)
 
@@ -112,8 +112,8 @@ export function basketOf(baskets: OpenBaskets, basket: OpenBasket): Other {
 }
 
 /**
- * Two customers change seats: each order keeps its prices, and gets the place of the other. Both must be tickets of one
- * type of one event. Both orders are compared, and both carry the step's id.
+ * Swaps two customers' seats: each order keeps its prices and gets the other's place. The tickets must be of the same
+ * type and for the same event. Both orders are compared, and both record the step's id.
  */
 export function swapPlan(
   connection: Connection,
@@ -151,14 +151,17 @@ export function swapPlan(
   }
 }
 
-/** `order` with the place of `theirs` on its line `mine`; what was paid for it stays, and it gets a new paper. */
+/**
+ * Returns `order` with its line `mine` moved to the place of `theirs`. The price paid is unchanged, and the ticket is
+ * reissued.
+ */
 function withPlaceOf(order: Order, mine: TicketLine, theirs: TicketLine): Order {
   const { areaId, slot, areaName, placeLabel, seatKind, door, viewNote } = theirs
   const seat = { areaId, slot, areaName, placeLabel, seatKind, door, viewNote }
   const at = order.lines.findLastIndex(line => isSamePlace(line, mine))
   const ticketId = listedOrder(order, undefined).tickets[at]?.ticketId
   const moved = withHigherIssue(order, { ...mine, ...seat, ticketId })
-  // If the order gave this place back before, the later of its two lines is the valid one.
+  // If the order returned this place earlier, the later of its two lines is the valid one.
   const lines = order.lines.some(line => isSamePlace(line, theirs))
     ? [...order.lines.toSpliced(at, 1), moved]
     : order.lines.with(at, moved)

@@ -10,9 +10,10 @@ import type { CollectionTender } from './tenders'
 /**
  * The gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend the
  * same balance, one wins and the other retries.
- * @param moved code and minor units of each movement, below zero for what is spent. `isOtherCard`: a refund goes to a
- * card that has not paid its order
- * @throws Refusal `GIFT_TOO_LOW` where there is no such card or it is not paid for yet, another currency on it, or less than is spent
+ * @param moved the code and amount of each movement in minor units, negative for spending. `isOtherCard` marks a refund
+ * to a card that did not pay for the order
+ * @throws Refusal `GIFT_TOO_LOW` if the card does not exist, has not been paid for, is in another currency, or has an
+ * insufficient balance
  */
 export async function giftMoves(
   connection: Connection,
@@ -27,7 +28,7 @@ export async function giftMoves(
       const kv = await connection.get(key)
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
-      // A cancelled card may be in a stranger's hands, so it gets back only what it has paid.
+      // A stranger may have the cancelled card, so it is only credited with amounts that it paid.
       const isStrangers = balanceMinor === 0 && moved.some(movement => movement.code === code && movement.isOtherCard)
       const isUnusable =
         gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
@@ -39,7 +40,8 @@ export async function giftMoves(
         })
       if (byMinor < 0 && hasEnded(gift, Date.now()))
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
-      // A refund must not lapse with the card that it goes onto. A payment that is only undone leaves an end that is still ahead.
+      // A refund must not expire with the card that it is credited to. Merely reversing a payment keeps a future expiry
+      // date.
       const after = {
         ...gift,
         ...(byMinor > 0 &&
@@ -64,7 +66,7 @@ function whyUnusable(gift: StoredGift | undefined, currency: string) {
   return gift.state === 'cancelled' && gift.balanceMinor === 0 ? 'cancelled' : undefined
 }
 
-/** The gift cards that are spent by tenders. */
+/** The gift card debits for these tenders. */
 export function giftsSpent(
   connection: Connection,
   tenders: readonly CollectionTender[],
@@ -73,7 +75,7 @@ export function giftsSpent(
   return giftMoves(connection, giftsSpentBy(tenders), currency)
 }
 
-/** What tenders take off gift cards, as movements below zero. */
+/** The amounts that the tenders deduct from gift cards, as negative movements. */
 export function giftsSpentBy(tenders: readonly CollectionTender[]): { code: string; byMinor: number }[] {
   return tenders.flatMap(tender =>
     tender.method === 'gift' ? [{ code: tender.code, byMinor: -tender.amountMinor }] : [],

@@ -40,12 +40,12 @@ export type { RefundMethod, CollectionTender } from './tenders'
 
 type ServedOtherwise = 'get' | 'find' | 'view' | 'releaseReservation' | 'splitReservation' | 'settleStep'
 
-/** Everything that can happen to an order after it was made. Each is one transaction, carried out once. */
+/** All changes to an existing order. Each is one transaction, applied exactly once. */
 export interface OrderChanges
   extends Service<'orders', Exclude<ProcedureName<'orders'>, ServedOtherwise>, Approved> {
   /** Refunds an order's tickets for a cancelled event. Cancelling the event counts as the approval. */
   refundEvent(by: Seller, step: StepId & { eventId: string }): Promise<Order>
-  /** Takes back tickets for a postponed event, or a clash. Postponing counts as the approval, and a clash needs none. */
+  /** Refunds tickets for a postponed event, or a double sale. Postponing counts as the approval, and a double sale needs none. */
   giveUp(by: Seller, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
   toGiftCard(by: Approved, step: StepId & { code: string }): Promise<Order>
   beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
@@ -53,9 +53,9 @@ export interface OrderChanges
   paidByAgency(by: Approved, step: StepId & Pick<BankPayment, 'lostIn'>): Promise<Order>
   paidByShop(by: Approved, step: StepId & ShopRefund): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
-  /** Collects a reservation whose cards were charged elsewhere, so that no device is waited for. */
+  /** Collects a reservation whose cards were charged elsewhere, without waiting for a device. */
   collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
-  /** Raises the issue of tickets that are printed again. */
+  /** Increments the issue number of reprinted tickets. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
   /** A step's definite outcome: the order after it, or undefined once it can never be carried out. */
   settleStep(step: StepId): Promise<Order | undefined>

@@ -46,7 +46,7 @@ describe('an invoice', () => {
       number: 'T01-000001',
       payments: [],
       totalMinor: 2 * hall.adultMinor,
-      // 40.00 with 13 % in it, for each ticket.
+      // Each ticket costs 40.00 including 13 % tax.
       taxes: [{ name: 'VAT 13 %', amountMinor: 2 * 4_60 }],
       invoice: { number: 'T01-I000001', buyer: to, dueAt: expect.any(String) },
     })
@@ -61,7 +61,7 @@ describe('an invoice', () => {
       action: 'invoice-issued',
       detail: { invoice: 'T01-I000001', totalMinor: 80_00 },
     })
-    // The next invoice has the next number, whatever is sold in between; a second click has the same.
+    // The next invoice gets the next number regardless of sales in between; a repeated request gets the same number.
     await issue([2])
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(3) })
@@ -74,12 +74,12 @@ describe('an invoice', () => {
     expect(other.order).toEqual(one.order)
   })
 
-  it('is refused with a due date that has passed, and takes no number then', async () => {
+  it('is refused if the due date has passed, without using up a number', async () => {
     await expect(issue([0], inDays(-1))).rejects.toMatchObject({ code: 'IN_THE_PAST' })
     expect((await issue([1])).invoice?.number).toBe('T01-I000001')
   })
 
-  it('is paid at any terminal, by transfer too, and a sale from then on', async () => {
+  it('can be paid at any terminal, including by transfer, and then becomes a sale', async () => {
     const { orderId } = await issue([0, 1])
     const collect = (amountMinor: number) =>
       south.selling.collect(south.seller, {
@@ -98,7 +98,7 @@ describe('an invoice', () => {
     await expect(
       south.selling.cancelInvoice(chief, { ...step(orderId), reason: 'late' }),
     ).rejects.toMatchObject({ code: 'ORDER_IS' })
-    // What came by transfer goes back by transfer.
+    // A payment by transfer is refunded by transfer.
     const back = await south.selling.void(chief, step(orderId))
     expect(back).toMatchObject({ status: 'void', refunds: [{ method: 'transfer', amountMinor: 80_00 }] })
   })
@@ -115,7 +115,7 @@ describe('an invoice', () => {
     expect(await claims()).toEqual(['sale'])
   })
 
-  it('is neither let go nor kept longer like a reservation, but cancelled with a reason, once', async () => {
+  it('cannot be released or extended like a reservation, but can be cancelled once, with a reason', async () => {
     const { orderId } = await issue([0])
     const { selling, seller } = south
     const invoiced = { code: 'INVOICED', data: { number: 'T01-000001', invoice: 'T01-I000001' } }
@@ -140,7 +140,7 @@ describe('an invoice', () => {
     expect((await issue([0])).invoice?.number).toBe('T01-I000002')
   })
 
-  it('ends when its event is cancelled, and its number stays given', async () => {
+  it('ends when its event is cancelled, and its number is not reused', async () => {
     const { orderId } = await issue([0, 1])
     await north.events.cancel(chief, { eventId })
     await north.events.cancellations.look()

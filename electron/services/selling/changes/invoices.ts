@@ -11,7 +11,7 @@ export function requireNoInvoice({ number, invoice }: Order): void {
   if (invoice) throw new Refusal('INVOICED', { number, invoice: invoice.number })
 }
 
-/** Cancels an unpaid invoice. Its places become free, part payments are due back, and its number is not reused. */
+/** Cancels an unpaid invoice. Its places are released, part payments become refunds due, and its number is not reused. */
 export function cancelInvoicePlan(connection: Connection, by: Seller, step: { reason: string }): PlanStep {
   const { reason } = step
   return async (order, numbers) => {

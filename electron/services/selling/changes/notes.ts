@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { PlanStep } from './step-plan'
 
-/** Sets an order's note. The audit trail does not get its words, since an erasure must be able to remove them. */
+/** Sets an order's note. The text is kept out of the audit trail, because an erasure must be able to remove it. */
 export function notePlan({ note, seen }: { note: string; seen: string }): PlanStep {
   return order => {
     if ((order.note ?? '') !== seen) throw new Refusal('EDITED_MEANWHILE', { what: order.number })

@@ -9,9 +9,9 @@ import type { PlanStep } from './step-plan'
 import type { RefundMethod } from './tenders'
 
 /**
- * Records that due money was paid back: all of it, or `only` the card refunds of that step. The order's own id
- * names what cards were charged for a sale that was not made. Such a charge goes back to its card; refunds go the way
- * `to`, if that is given, or with `onlyBefore` just those for money that the earlier system took.
+ * Records that refunds due have been paid: all of them, or just the card refunds of the step `only`. Passing the order's
+ * own id selects the card charges for a sale that was never completed. Those are always refunded to the card. Other
+ * refunds use the method `to` if given; `onlyBefore` limits `to` to money taken by the previous system.
  */
 export function paidBackPlan(
   connection: Connection,

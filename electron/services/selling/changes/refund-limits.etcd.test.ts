@@ -31,7 +31,7 @@ async function exchange(till: TestTerminal, orderId: string, from: number, wante
   return till.selling.exchange(till.seller, step)
 }
 
-it('gives back no more than is left of what was taken, whatever the tickets that are left cost', async () => {
+it('never refunds more than the remaining amount paid, whatever the remaining tickets cost', async () => {
   const tenEuros = { name: 'Ten', discount: { kind: 'amount' as const, amountMinor: 10_00 }, uses: 0 }
   await venue.keys.txn({
     compare: [],
@@ -40,7 +40,7 @@ it('gives back no more than is left of what was taken, whatever the tickets that
   await using till = await venue.start()
   const orderId = await sold(till, [0, 1], 2 * hall.adultMinor - 10_00, ['TEN'])
   await refund(till, orderId, 0, hall.adultMinor - 5_00)
-  // To a child's price: all of the discount stays with the one ticket that is left.
+  // Exchange for a child ticket: the whole discount stays with the one remaining ticket.
   const child = seats(2).map(want => ({ ...want, priceType: 'child' }) as typeof want)
   const order = await exchange(till, orderId, 1, child)
   const leftMinor = capturedMinor(order) - returnedMinor(order)
@@ -52,7 +52,7 @@ it('gives back no more than is left of what was taken, whatever the tickets that
   await refund(till, orderId, 2, leftMinor)
 })
 
-it('gives back for a place what its ticket cost, though the order gave that place back once before', async () => {
+it('refunds the ticket’s own price, even if the order has returned the same place before', async () => {
   await using till = await venue.start()
   const orderId = await sold(till, [0, 1, 2], 3 * hall.adultMinor)
   await refund(till, orderId, 0, hall.adultMinor)
@@ -64,7 +64,7 @@ it('gives back for a place what its ticket cost, though the order gave that plac
   })
 })
 
-it('keeps the price of a ticket that is swapped to a place the order gave back before', async () => {
+it('keeps the price of a ticket that is swapped to a place the order returned earlier', async () => {
   await using till = await venue.start()
   const { basketId, orderId } = newSale()
   const child = seats(0).map(want => ({ ...want, priceType: 'child' }) as typeof want)

@@ -20,7 +20,7 @@ export function requireStatus(order: Order, ...allowed: Order['status'][]): void
     throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
 }
 
-/** The order's tickets on these places. @throws Refusal `NOT_ITS_TICKETS` when one is not, or not any more. */
+/** The order's tickets for these places. @throws Refusal `NOT_ITS_TICKETS` if the order does not currently have one of them. */
 export function requireKept(order: Order, places: readonly Place[]): TicketLine[] {
   const kept = keptLines(order)
   const found = places.map(place => kept.find(line => isSamePlace(line, place)))
@@ -32,7 +32,8 @@ export function requireKept(order: Order, places: readonly Place[]): TicketLine[
 }
 
 /**
- * Limits a refund to the money left. After an exchange paid money back, that may be less than the tickets cost.
+ * Limits a refund to the money remaining. If an exchange has refunded a difference, that may be less than the tickets
+ * cost.
  * @throws Refusal `REFUND_TOO_HIGH`
  */
 export function requireLeft(order: Order, askedMinor: number, worthMinor = askedMinor): void {
@@ -41,7 +42,7 @@ export function requireLeft(order: Order, askedMinor: number, worthMinor = asked
     throw new Refusal('REFUND_TOO_HIGH', { askedMinor, atMostMinor, currency: order.currency })
 }
 
-/** @throws Refusal `REFUND_TOO_HIGH` if a step lets an agency refund more than it has of the order's money */
+/** @throws Refusal `REFUND_TOO_HIGH` if a step would have an agency refund more than it holds for the order */
 export function requireAgencyHas(before: Order, after: Order): void {
   const [atMostMinor, leftMinor] = [withAgencyMinor(before), withAgencyMinor(after)]
   if (leftMinor < 0)
@@ -52,7 +53,7 @@ export function requireAgencyHas(before: Order, after: Order): void {
     })
 }
 
-/** The order's goods at these positions. @throws Refusal `EDITED_MEANWHILE` when one has come back already */
+/** The order's goods at these positions. @throws Refusal `EDITED_MEANWHILE` if one has already been returned */
 function requireGoods({ goods = [], number }: Order, positions: readonly number[]): GoodsLine[] {
   const found = goods.filter((line, n) => positions.includes(n) && !line.returnedIn)
   if (found.length < positions.length) throw new Refusal('EDITED_MEANWHILE', { what: number })
@@ -64,7 +65,10 @@ export const withReturned = (order: Order, back: readonly GoodsLine[], returnedI
     ? { ...order, goods: order.goods.map(line => (back.includes(line) ? { ...line, returnedIn } : line)) }
     : order
 
-/** Gives tickets back for `amountMinor`, and goods at their price. Without `to`, each part goes back the way it came. */
+/**
+ * Refunds tickets for `amountMinor`, and goods at their price. Without `to`, each part is refunded to its original
+ * payment method.
+ */
 export function refundPlan(
   connection: Connection,
   by: Seller,
@@ -101,7 +105,7 @@ export function refundPlan(
   }
 }
 
-/** Takes a sale back as if it had not been made: every payment goes back the way it came. */
+/** Voids a sale as if it had never been made. Every payment is refunded to its original method. */
 export function voidPlan(
   connection: Connection,
   by: Seller,
@@ -120,7 +124,7 @@ export function voidPlan(
     if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere({ payments }))
       throw notPlain(order)
     const captured = payments.filter(({ status }) => status === 'captured')
-    // Typing a blank in charged no card, so its void refunds none.
+    // Entering a manual ticket did not charge a card, so voiding it does not refund one.
     const onPaper = order.blank !== undefined && { reference: `#${order.blank}` }
     const back = captured.map(payment => ({
       to: { ...wayBack(payment), ...onPaper },
@@ -132,7 +136,7 @@ export function voidPlan(
     return {
       order: { ...withReturned(order, keptGoods(order), operationId), status: 'void', refunds },
       action: 'void',
-      // A deposit was paid before this sale, so giving it back corrects no slip.
+      // A deposit was paid before this sale, so refunding it is more than correcting a mistake.
       isLate: depositedMinor(order) > 0 || agoMs(order, order.settledAt ?? order.startedAt) > voidWithinMs,
       detail: {
         amountMinor: back.reduce((sum, part) => sum + part.amountMinor, 0),
@@ -143,7 +147,7 @@ export function voidPlan(
   }
 }
 
-/** One refund for each way back. The first lists the tickets. A reference shows that a card has its money already. */
+/** One refund per method. The first lists the tickets. A reference indicates that the card has already been refunded. */
 export function refundsOf(
   back: readonly { to: RefundMethod; amountMinor: number }[],
   lines: readonly TicketLine[],
@@ -163,19 +167,19 @@ export function refundsOf(
   }))
 }
 
-/** An order that was refunded or exchanged in part cannot be undone as a whole; what is left of it can be refunded. */
+/** A partly refunded or exchanged order cannot be voided, but the remainder can be refunded. */
 const notPlain = (order: Order) => new Refusal('ORDER_IS', { number: order.number, status: order.status })
 
 export const placeOf = ({ eventId, areaId, slot }: Place): Place => ({ eventId, areaId, slot })
 
-/** What a refund says of the way the money went. */
+/** The fields of a refund that record how it was paid. */
 export function moneyBack(to: RefundMethod, numbers: StepNumbers) {
   const { method } = to
   const reference = 'code' in to ? to.code : 'reference' in to ? to.reference : undefined
   return { method, receipt: numbers.receipt(), at: numbers.at, ...(reference && { reference }) }
 }
 
-/** The gift cards that money goes back to. */
+/** The gift card credits for these refunds. */
 export function creditOf(
   connection: Connection,
   { currency, payments }: Order,
@@ -197,7 +201,7 @@ export function creditOf(
   return giftMoves(connection, credited, currency)
 }
 
-/** A due refund once it is paid, by its own method or the way `to`. */
+/** Marks a refund due as paid, by its own method or by the method `to`. */
 export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: RefundMethod): Refund => ({
   ...refund,
   status: 'paid',

@@ -8,15 +8,15 @@ import { claimKey } from '../../../data/keyspace'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
-/** The highest issue that fits in a ticket's code. */
+/** The highest issue number that fits in a ticket's code. */
 const lastIssue = 255
 
 /** Every ticket that the order has or had, except those swapped away. */
 const everyLine = ({ lines, exchanges = [] }: Order) => [...lines, ...exchanges.flatMap(({ from }) => from)]
 
 /**
- * An issue above every paper that the order ever printed, for whatever place: of two papers for one place the door
- * takes the later.
+ * An issue number above that of every ticket the order has ever printed, for any place. Given two tickets for one place,
+ * the door accepts the later one.
  * @throws Refusal `LIMIT_EXCEEDED`
  */
 function nextIssue(order: Order): number {
@@ -27,7 +27,7 @@ function nextIssue(order: Order): number {
 }
 
 /**
- * Gives a ticket an issue above all others of the order, which may have had the place before.
+ * Gives a ticket the highest issue number in the order, because the order may have had this place before.
  * @throws Refusal `LIMIT_EXCEEDED`
  */
 export function withHigherIssue(order: Order, line: TicketLine): TicketLine {
@@ -55,14 +55,14 @@ const printedAgain = ({ season, ...line }: TicketLine): TicketLine => ({
 })
 
 /**
- * Tickets that are printed again: the door takes their highest issue only, so whoever finds the first paper does not
- * get in with it. The first issue is 1 and is not written.
+ * Reissues tickets for reprinting. The door accepts only the highest issue, so anyone who finds the original ticket
+ * cannot get in with it. The first issue is 1 and is not stored.
  */
 export function reissuePlan({ places }: { places: readonly Place[] }): PlanStep {
   return order => {
     requireStatus(order, 'sold')
     const again = new Set(requireKept(order, places))
-    // A card is the paper of all its tickets.
+    // All tickets printed on one card are reissued together.
     for (const line of [...again]) for (const own of onSameCard(keptLines(order), line)) again.add(own)
     const lines = order.lines.map(line => (again.has(line) ? printedAgain(line) : line))
     if (lines.some(({ issue = 1, season }) => Math.max(issue, season?.card ?? 1) > lastIssue))

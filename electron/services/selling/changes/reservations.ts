@@ -16,8 +16,8 @@ import type { PlanStep } from './step-plan'
 import { paymentsOf, requirePaid, type CollectionTender } from './tenders'
 
 /**
- * Pays the rest of a reservation or an invoice and collects it. With a card among the payments, the order first waits
- * for the device, and can neither expire nor be released meanwhile, unless the money `isTaken` already.
+ * Pays the balance of a reservation or an invoice and collects it. If the payments include a card, the order first waits
+ * for the device (unless `isTaken` is set), and cannot expire or be released while it waits.
  */
 export function collectPlan(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
@@ -33,7 +33,7 @@ export function collectPlan(
   const { operationId, payments, goods, isTaken, isForCollection } = step
   return async (reserved, numbers) => {
     requireStatus(reserved, 'reserved')
-    // An earlier try, whose card was declined, does not decide where the tickets go.
+    // An earlier attempt with a declined card must not determine how the tickets are delivered.
     const { isForCollection: _, ...bought } = goods
       ? await withGoods(options, reserved, goods, operationId)
       : reserved
@@ -83,8 +83,8 @@ export function extendPlan(step: { until: string; nowMs: number }): PlanStep {
 export type ReleaseReason = { why: 'let-go' } | { why: 'expired'; until: string }
 
 /**
- * Releases a reservation and frees its places. Its deposits are due back.
- * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has been given a new end, or a deposit
+ * Releases a reservation and frees its places. Its deposits become refunds due.
+ * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has since been extended or received a deposit
  */
 export function releasePlan(connection: Connection, by: Seller, step: ReleaseReason): PlanStep {
   return async (order, numbers) => {

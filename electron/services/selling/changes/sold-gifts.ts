@@ -9,13 +9,13 @@ import { isReusable, type StoredGift, storedCode } from '../../codes'
 import type { Other } from './step-plan'
 
 /*
- * The gift cards that an order sells. Their keys follow from the order, as its claims do: a card is made with the order,
- * is worth its price while the order is paid, and is cancelled when the order no longer has it.
+ * The gift cards that an order sells. Like its claims, their keys are derived from the order: a card is created with the
+ * order, is worth its price while the order is paid, and is cancelled when it is removed from the order.
  */
 
 type GiftLine = Pick<GoodsLine, 'code' | 'priceMinor'>
 
-/** Makes the card of a new order. @throws Refusal `CODE_TAKEN` unless the code is new, or its card was cancelled */
+/** Creates a gift card for a new order. @throws Refusal `CODE_TAKEN` unless the code is new or its card was cancelled */
 export async function giftMade(
   connection: Connection,
   { code = '', priceMinor }: GiftLine,
@@ -31,10 +31,10 @@ export async function giftMade(
 }
 
 /**
- * The writes to the cards that a step pays for or takes back.
- * @param others what the step writes besides
- * @throws Refusal `GIFT_SPENT` for a card that comes back and has less on it than it cost; `GIFT_TOO_LOW` for a card that
- * is to pay for itself, or to get its own price back
+ * The writes to the gift cards that a step pays for or refunds.
+ * @param others the step's other writes
+ * @throws Refusal `GIFT_SPENT` if a returned card's balance is below its price; `GIFT_TOO_LOW` if a card would pay for
+ * itself or receive its own refund
  */
 export function giftsChanged(
   connection: Connection,

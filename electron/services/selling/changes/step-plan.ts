@@ -6,37 +6,37 @@ import type { KeyValue, Op } from '../../../cluster/etcd/model'
 import { put, remove } from '../../../cluster/etcd/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../data/keyspace'
 
-/** The result of a step on an order. The claims and the buyer's index follow from the order; see `opsOf`. */
+/** The result of a step on an order. The claims and the buyer's index are derived from the order; see `opsOf`. */
 export type StepPlan = AuditAction<StepName & OrderActionName> & {
   order: Order
   /** Whether the period in which the step needs no approval has passed. */
   isLate?: boolean
-  /** Money goes back by another method than it was due by. */
+  /** A refund due is paid by a different method than the one recorded. */
   isOtherWay?: boolean
   /** No customer is at a counter, so no cashier needs to know if the step is interrupted. */
   isUnattended?: boolean
-  /** The payment that the step books to another method, as it was before. */
+  /** The original payment, if the step corrects its method. */
   corrects?: Payment
-  /** Cash will be taken once the card of this step is charged, so the step needs a shift already. */
+  /** Cash will be taken once this step's card is charged, so a shift must already be open. */
   isCashNext?: boolean | undefined
   /** Other keys that must be unchanged, and the writes to them. */
   others?: Other[]
 }
 
-/** A key beside the order that a step compares by its revision: a basket, a gift, another order. */
+/** A key other than the order whose revision a step compares: a basket, a gift card or another order. */
 export interface Other {
   key: string
-  /** The revision it was read at; 0 when it was not there. */
+  /** The revision it was read at; 0 if it did not exist. */
   modRevision: number
   ops: Op[]
   /** The refusal if the key has changed. Undefined: read again and replan. */
   refused?(now: KeyValue | undefined): Refusal | undefined
 }
 
-/** The numbers and the instant that a step may write into the order. */
+/** The numbers and timestamp that a step may write into the order. */
 export interface StepNumbers {
   operationId: string
-  /** When the step is made. */
+  /** The step's timestamp. */
   at: string
   /** The receipt number for this step's money. The first call allocates it; later calls return the same number. */
   receipt(): string
@@ -63,15 +63,15 @@ function difference(before: ReadonlyMap<string, string>, after: ReadonlyMap<stri
 }
 
 /**
- * The same writes, each key once: where one order lets a place go that another one gets in the same transaction, only
- * the new owner's claim is written.
+ * Deduplicates the writes by key. If one order releases a place that another takes in the same transaction, only the new
+ * owner's claim is written.
  */
 export function merged(ops: readonly Op[]): Op[] {
   const written = new Set(ops.flatMap(op => (op.op === 'put' ? [op.key] : [])))
   return ops.filter(op => op.op !== 'delete' || !written.has(op.key))
 }
 
-/** Whether the stored order is one that this step was carried out on. */
+/** Whether this step has already been applied to the stored order. */
 export function isDone(order: Order, operationId: string): boolean {
   return order.operations.includes(operationId)
 }

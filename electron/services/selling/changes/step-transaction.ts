@@ -39,7 +39,7 @@ export interface LoadedOrder {
   order: Order
 }
 
-/** Works a step out on the order and the ledger as they were read: the order after it, and its transaction. */
+/** Plans a step from the order and the terminal's sequences as read. Returns the resulting order and the transaction. */
 export async function planned(
   options: Planning,
   by: Approved,
@@ -114,7 +114,7 @@ export async function planned(
   return { order, deal: saleSummary, others, ...made }
 }
 
-/** An imported reservation has no seller in the venue, until one takes its money. It goes on naming who made it. */
+/** An imported reservation has no seller at this venue until a cashier takes payment. It still records who originally made it. */
 const withSeller = ({ order, action }: StepPlan, by: Approved): Order =>
   action === 'sale' && order.terminalId === tillElsewhere ? { ...order, seller: by.username } : order
 
@@ -132,7 +132,7 @@ async function shiftOfStep(
 ): ReturnType<typeof joinShift> {
   if (corrects && !joinsThisTill(options, corrects)) return joinShift(options, sequences, corrects.shift)
   if (isUnattended) return {}
-  // Cash that waited beside a card lies in the tray that took it, wherever that is now.
+  // Cash taken alongside a pending card belongs to the tray that received it, wherever that tray is now.
   const joined = settlesWaitingCash(change) ? await joinShift(options, sequences, begunIn(change)) : {}
   if (joined.shift) return joined
   const shift = shiftFor(options, sequences, { ...change, isCashNext })
@@ -174,7 +174,7 @@ function txnOf(
   return { txn, sequences }
 }
 
-/** The audit record of a step, with what the engine knows beside the step's own detail. */
+/** A step's audit record: the step's own detail plus the fields that the engine adds. */
 function entryOf(
   by: Approved,
   { order, action, detail }: StepPlan,

@@ -6,7 +6,7 @@ import type { collectTender, refundMethod } from '#shared/selling/tender'
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
 export type CollectionTender = z.infer<typeof collectTender>
 
-/** How money is given back. A gift card is credited. */
+/** How a refund is paid. A gift card is credited. */
 export type RefundMethod = z.infer<typeof refundMethod>
 
 /**
@@ -19,10 +19,10 @@ export function requirePaid(tenders: readonly CollectionTender[], dueMinor: numb
 }
 
 /**
- * The tenders as an order keeps them.
- * @param prefix stands before the number in each payment's id: the order's id, or the step's
- * @param money `pending` until every device has had its last word: such a payment has no receipt yet, and a card says
- * which terminal asks for it
+ * Converts tenders to the payments stored in an order.
+ * @param prefix precedes the number in each payment's id: the order's id or the step's
+ * @param money `pending` until every device has reported its final result. A pending payment has no receipt yet, and a
+ * pending card records which terminal is charging it
  */
 export function paymentsOf(
   tenders: readonly CollectionTender[],

@@ -49,7 +49,7 @@ export async function discounted(
   return found
 }
 
-/** Gives back the uses of vouchers whose order keeps no ticket any more. */
+/** Restores the voucher uses of an order that has no tickets left. */
 export async function vouchersFreed(connection: Connection, before: Order, after: Order): Promise<Other[]> {
   const kept = codesOf(after)
   const freed = codesOf(before).filter(code => !kept.includes(code))
@@ -57,7 +57,7 @@ export async function vouchersFreed(connection: Connection, before: Order, after
     freed.map(async code => {
       const key = keyspace.voucher.key(code)
       const kv = await connection.get(key)
-      // A removed voucher has no uses to give back. Compare that it is still absent.
+      // A deleted voucher has no uses to restore. Compare that it is still absent.
       if (!kv) return { key, modRevision: 0, ops: [] }
       return counted(kv, keyspace.voucher.edit(kv), -1)
     }),

@@ -8,7 +8,7 @@ import { aProgramme, holdSeats, startGoodsVenue, stepOn } from '../../../tools/t
 import { quietLog } from '../../../tools/testing/log'
 import { newSale, seats } from '../../../tools/testing/terminal'
 
-it('refunds a split of five parts in three steps, each part the way it came', async () => {
+it('refunds a five-part split payment in three steps, each part to its original method', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   for (const code of ['ONE', 'TWO'])
@@ -40,7 +40,7 @@ it('refunds a split of five parts in three steps, each part the way it came', as
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-/** Sells seats at 40.00 each, and a programme, for a card that the cashier has charged by hand. */
+/** Sells seats at 40.00 each and a programme, paid by a card that the cashier has charged manually. */
 async function soldByCard(page: TerminalClient, ...slots: number[]) {
   const sale = { ...(await holdSeats(page, ...slots)), goods: [aProgramme] }
   const payments = [{ method: 'card' as const, amountMinor: slots.length * 40_00 + 4_50 }]
@@ -81,7 +81,7 @@ it('keeps a card refund due until the cashier confirms that the card terminal ha
 const placesOf = ({ lines }: Order) => lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
 const firstPayment = (order: Order) => ({ ...stepOn(order), paymentId: order.payments[0]?.paymentId ?? '' })
 
-it.each(['refund', 'void'])('lets what a %s left due follow the correction of its own payment', async act => {
+it.each(['refund', 'void'])('applies a payment’s correction to the refund due from a %s', async act => {
   await using venue = await startGoodsVenue()
   const { manager, cashier } = venue
   const payments = [10_00, 30_00].map(amountMinor => ({ method: 'card' as const, amountMinor }))
@@ -100,7 +100,7 @@ it.each(['refund', 'void'])('lets what a %s left due follow the correction of it
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-it('pays due money back another way only with a supervisor', async () => {
+it('needs a supervisor to pay a refund due by a different method', async () => {
   await using venue = await startGoodsVenue()
   const { manager, cashier } = venue
   await manager.codes.issueGift({ operationId: newId(), code: 'ONE', amountMinor: 5_00, currency: 'EUR' })
@@ -123,7 +123,7 @@ it('pays due money back another way only with a supervisor', async () => {
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 })
 
-it('corrects a deposit while its order is reserved, and gives it back the corrected way', async () => {
+it('corrects a deposit while its order is reserved, and refunds it by the corrected method', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const until = new Date(Date.now() + 2 * 86_400_000).toISOString()

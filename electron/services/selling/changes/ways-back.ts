@@ -6,9 +6,9 @@ import { creditOf, moneyBack } from './refunds'
 import type { Other, StepNumbers } from './step-plan'
 
 /**
- * Returns money the way it came, to a customer who need not be at a counter. Gift cards are credited at once; other
- * money is due until somebody pays it back.
- * @param lines the tickets that it is for, where the order keeps others
+ * Refunds to the original payment methods; the customer need not be at a counter. Gift cards are credited immediately,
+ * and the rest is recorded as a refund due.
+ * @param lines the tickets being refunded, if the order keeps others
  */
 export async function dueBack(
   connection: Connection,

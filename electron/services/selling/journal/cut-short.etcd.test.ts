@@ -18,7 +18,7 @@ import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const venue = venueForEachTest()
 let till: TestTerminal
-/** What becomes of the next transaction: it never arrives, or it is carried out; its answer never comes. */
+/** The fate of the next transaction: it is either lost or applied, and in both cases no response arrives. */
 let nextIs: 'lost' | 'unanswered' | undefined
 let lastSent: Txn
 let hasHappened: () => void
@@ -45,7 +45,7 @@ const dyingInTheMiddle: TestCluster['connection'] = (...wanted) => {
   }
 }
 
-/** Lets the terminal die in the middle of `work`, before or after the cluster has carried it out. */
+/** Crashes the terminal during `work`, before or after the cluster has applied it. */
 async function dieIn(work: () => Promise<unknown>, is: 'lost' | 'unanswered'): Promise<void> {
   const happened = new Promise<void>(resolve => {
     hasHappened = resolve
@@ -73,7 +73,7 @@ async function sell({ selling, seller }: TestTerminal, tenderedMinor = 40_00) {
   }
 }
 
-it('tells of a sale that was not made what the customer had paid, at every start until the next one is served', async () => {
+it('reports the amount paid for a failed sale at every start, until the next customer is served', async () => {
   const { orderId, commit } = await sell(till, 50_00)
   await dieIn(commit, 'lost')
 
@@ -99,7 +99,7 @@ it('tells of a sale that was not made what the customer had paid, at every start
   expect(await told(third)).toMatchObject({ recovered: [], cutShort: [] })
 })
 
-it('tells of a sale that was made its number, also when it dies again before anybody has read it', async () => {
+it('reports the number of a completed sale, even after another crash before the notice is read', async () => {
   const { orderId, commit } = await sell(till)
   await dieIn(commit, 'unanswered')
 
@@ -113,7 +113,7 @@ it('tells of a sale that was made its number, also when it dies again before any
   expect(await told(third)).toMatchObject({ recovered: [] })
 })
 
-it('tells of its last sale where it may have died before it showed that', async () => {
+it('reports its last sale if it may have crashed before showing it', async () => {
   const { orderId, commit } = await sell(till)
   await commit()
   till.crash()
@@ -124,7 +124,7 @@ it('tells of its last sale where it may have died before it showed that', async 
 it.each([
   ['was not carried out', 'lost'],
   ['was carried out', 'unanswered'],
-] as const)('tells of a refund that %s, and of its money', async (_, is) => {
+] as const)('reports a refund that %s, with its amount', async (_, is) => {
   const { order } = await (await sell(till)).commit()
   const { orderId, number, lines: places } = order
   const id = newId()
@@ -141,8 +141,8 @@ it.each([
   ['dies before a window has the answer', 1, () => till.crash()],
   ['dies after that', 0, (id: string) => [till.selling.told([id]), till.crash()]],
   ['is closed', 0, () => till[Symbol.asyncDispose]()],
-])('if it %s, tells of a completed cash refund %i times', async (_, times, end) => {
-  // A terminal removes only a folder that it has made itself.
+])('if it %s, reports a completed cash refund %i times', async (_, times, end) => {
+  // A terminal only removes a folder that it created itself.
   till.crash()
   till = await startAgain()
   const { orderId, lines: places } = (await (await sell(till)).commit()).order
@@ -160,7 +160,7 @@ it.each([
   expect((await told(await startAgain())).cutShort).toMatchObject(Array(times).fill(notice))
 })
 
-it('names the event of an interrupted refund as it is called now', async () => {
+it('uses the event’s current name for an interrupted refund', async () => {
   const { orderId, lines: places } = (await (await sell(till)).commit()).order
   const { eventId } = smallVenue
   const stored = await venue.keys.get(keyspace.event.key(eventId))
@@ -179,7 +179,7 @@ it('names the event of an interrupted refund as it is called now', async () => {
   expect((await told(await startAgain())).cutShort).toMatchObject([{ deal: { eventNames: ['An Encore'] } }])
 })
 
-it('stops asking for a refund that was not carried out, once it has been made anew', async () => {
+it('stops prompting about a failed refund once it has been redone', async () => {
   const { orderId, lines: places } = (await (await sell(till)).commit()).order
   const refund = ({ selling, seller }: TestTerminal) =>
     selling.refund(seller, {
@@ -195,7 +195,7 @@ it('stops asking for a refund that was not carried out, once it has been made an
   expect((await told(again)).cutShort).toEqual([])
 })
 
-it('tells of a sale that release 0.1.0 had begun when that was', async () => {
+it('reports the time of a sale begun by release 0.1.0', async () => {
   const begun = { orderId: newId(), at: '2026-12-01T19:30:00.000Z' }
   till.crash()
   await appendFile(join(till.dataDir, 'journal.ndjson'), `${JSON.stringify({ t: 'begin', ...begun })}\n`)
@@ -203,14 +203,14 @@ it('tells of a sale that release 0.1.0 had begun when that was', async () => {
   expect(cutShort).toEqual([{ ...begun, id: begun.orderId, isDone: false, deal: undefined }])
 })
 
-it('tells nobody of a step that moves no money', async () => {
+it('does not report a step that moves no money', async () => {
   const { order } = await (await sell(till)).commit()
   const { orderId, lines: places } = order
   await dieIn(() => till.selling.reissue(till.seller, { orderId, operationId: newId(), places }), 'lost')
   expect(await told(await startAgain())).toMatchObject({ recovered: [], cutShort: [] })
 })
 
-/** The terminal loses power in a sale whose id it had written ahead: the disk has that line, and nothing behind it. */
+/** Simulates a power cut during a sale whose id was written ahead: that line is on disk, but nothing after it. */
 async function losePower(is: 'lost' | 'unanswered') {
   const sale = { orderId: newId(), wanted: seats(0), expectedMinor: 40_00, payments: cash(40_00) }
   till.selling.prepare(sale)
@@ -226,7 +226,7 @@ it('finds a sale after a power cut by the id that was written ahead', async () =
   expect(await told(await startAgain())).toMatchObject({ recovered: [{ order: { orderId } }] })
 })
 
-it('lets no late copy use an id that was written ahead, leaves no tombstone, and sells under it', async () => {
+it('fences late copies of a written-ahead id without a tombstone, and can still sell under that id', async () => {
   const sale = await losePower('lost')
   const second = await startAgain()
   expect(await venue.keys.txn(lastSent)).toMatchObject({ succeeded: false })
@@ -234,7 +234,7 @@ it('lets no late copy use an id that was written ahead, leaves no tombstone, and
   expect((await second.selling.sellAtOnce(second.seller, sale)).order.number).toBe('T01-000001')
 })
 
-it('passes over a line of a later release that does not ask for more', async () => {
+it('skips an unknown line from a later release if it is safe to ignore', async () => {
   till.crash()
   await appendFile(join(till.dataDir, 'journal.ndjson'), '{"t":"shift-opened","order":7}\n')
   expect((await (await sell(await startAgain())).commit()).order.status).toBe('sold')

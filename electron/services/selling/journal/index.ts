@@ -19,22 +19,23 @@ import { movesCash } from './sale-summaries'
 export const journalName = 'journal.ndjson'
 
 /**
- * The terminal's own memory of its sales, one JSON line each, beside the cluster's. An id is on disk before its first
- * message leaves, so that a crash in between is settled at the next start. An acknowledged order is written before it
- * prints, and flushed a moment later, so that the sales that a restored cluster has lost can be found.
+ * The terminal's local record of its sales, kept in addition to the cluster's, as JSON lines. A sale's id is on disk
+ * before its first message is sent, so that a sale interrupted by a crash is settled at the next start. An acknowledged
+ * order is written before it is printed and flushed shortly afterwards, so that sales lost in a cluster restore can be
+ * found.
  */
 export interface Journal {
-  /** Sales that were begun and have no end, by `orderId`: what a restart has to settle. */
+  /** Unfinished sales by `orderId`, which a restart has to settle. */
   readonly open: ReadonlyMap<string, Begun>
-  /** Steps on orders that were begun and have no end, by `operationId`. */
+  /** Unfinished steps on orders, by `operationId`. */
   readonly openSteps: ReadonlyMap<string, BegunStep>
-  /** Interrupted sales and steps that a later run settled, by the same ids, until a cashier has read the outcome. */
+  /** Interrupted sales and steps that a later run settled, by the same ids. Kept until a cashier has read the outcome. */
   readonly untold: ReadonlyMap<string, UnreportedOperation>
-  /** Steps that moved cash, by `operationId`, until a window has the answer or the next customer is served. */
+  /** Steps that moved cash, by `operationId`. Kept until a window has received the result or the next customer is served. */
   readonly unseen: ReadonlyMap<string, UnreportedOperation>
   /** Every id that was ever in `untold`. Every window has shown its outcome, or is showing it. */
   readonly cutShort: ReadonlySet<string>
-  /** The last orders that were made here, by id. */
+  /** The most recent orders made at this terminal, by id. */
   readonly sold: ReadonlyMap<string, Order>
   /** A terminal's last numbers, according to this journal. */
   lastNumbersOf(terminalId: string): LastSequenceNumbers
@@ -42,20 +43,20 @@ export interface Journal {
   readonly lastMark: TrailMark | undefined
   /** Ids written ahead that have no `begin` line. A power cut may have lost that line, so the sale may exist. */
   readonly ahead: ReadonlySet<string>
-  /** Puts the id of a window's next sale on disk while the customer still chooses, so that `begin` need not wait. */
+  /** Writes the id of a window's next sale to disk while the customer is still choosing, so that `begin` need not wait. */
   writeAhead(orderId: string): void
   /** Clears the ids that an earlier run wrote ahead. Those in `made` have an order, and become open sales. */
   settleAhead(made: readonly Begun[]): void
   /** Resolves when the sale's id is safely on disk. */
   begin(sale: Begun): Promise<void>
   /**
-   * Written at once; safely on disk a moment later, while the customer takes the change.
-   * @param mark how far the terminal's audit trail has come with it, where that is known
+   * Written immediately, and flushed to disk while the customer takes their change.
+   * @param mark the position of the terminal's audit trail after this sale, if known
    */
   ended(orderId: string, how: Order | NotSold, mark?: TrailMark): Promise<void>
   /** Resolves when the step's id is safely on disk. */
   beginStep(step: BegunStep): Promise<void>
-  /** How the step ended: the order after it, or nothing when it can never be carried out. */
+  /** Records how the step ended: the resulting order, or undefined if the step can never be applied. */
   endedStep(operationId: string, order: Order | undefined, mark?: TrailMark): Promise<void>
   /** Records that a cashier has read the outcome of these sales and steps. */
   told(ids: readonly string[]): void
@@ -63,7 +64,7 @@ export interface Journal {
   close(): Promise<void>
 }
 
-/** Opens (or makes) the journal at `path`. A line torn by a crash is cut off: its message was never sent. */
+/** Opens or creates the journal at `path`. A line left incomplete by a crash is truncated, since its message was never sent. */
 export async function openJournal(path: string, log: Log): Promise<Journal> {
   const memory = createJournalMemory()
   await cutTornLine(path, log)
@@ -80,7 +81,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
     file.append(line)
     memory.take(line)
   }
-  /** An order that waits for a card needs no notice: the cashier is asked about it anyway. */
+  /** An order with a pending card needs no notice, because the cashier is prompted about it anyway. */
   const untoldOf = (id: string, order?: Order) =>
     leftOpen.delete(id) && !(order && openCard(order)) ? { untold: true } : {}
   /** For each id that this run wrote ahead: whether it has reached the disk. */
@@ -154,13 +155,13 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   }
 }
 
-/** A sale that was acknowledged, or with an `operationId` a step; the order as it was then. */
+/** An acknowledged sale (or a step, if it has an `operationId`), with the order as it was at the time. */
 export interface CompletedOperation {
   order: Order
   operationId?: string
 }
 
-/** Everything that the journal at `path` has as done, from its first day on. It may be written meanwhile. */
+/** Yields every completed sale and step in the journal at `path`, from the beginning. The file may be written concurrently. */
 export async function* doneIn(path: string): AsyncGenerator<CompletedOperation> {
   for await (const line of linesOf<SaleJournalLine>(path)) {
     if (line.t === 'sold') yield { order: line.order }
@@ -168,7 +169,7 @@ export async function* doneIn(path: string): AsyncGenerator<CompletedOperation> 
   }
 }
 
-/** The last sales that the journal at `path` has, the newest at the end. */
+/** The most recent sales in the journal at `path`, newest last. */
 export async function lastSalesIn(path: string): Promise<{ orderId: string; at: string }[]> {
   const sales: { orderId: string; at: string }[] = []
   for await (const { order, operationId } of doneIn(path))

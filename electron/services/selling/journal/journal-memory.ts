@@ -26,7 +26,10 @@ export type SaleJournalLine =
   | { t: 'told'; ids: readonly string[] }
   | Summary
 
-/** What all lines before it add up to, except for the last sales. It has no order, and so no customer's name. */
+/**
+ * The state accumulated from all earlier lines, except for the most recent sales. It contains no orders, and therefore no
+ * customer names.
+ */
 interface Summary {
   t: 'summary'
   ahead: string[]
@@ -41,14 +44,14 @@ interface Summary {
 /** How a failed sale ended: with a tombstone, or refused with every message answered. */
 export type NotSold = 'tombstone' | 'refused'
 
-/** A begun sale. `deal` is absent in lines of release 0.1.0, and for steps that move no money. */
+/** A sale that has begun. `deal` is absent in lines from release 0.1.0, and for steps that move no money. */
 export interface Begun {
   orderId: string
   at: string
   deal?: SaleSummary | undefined
 }
 
-/** A step on an order that was begun. */
+/** A step on an order that has begun. */
 export interface BegunStep extends Begun {
   operationId: string
 }
@@ -56,10 +59,10 @@ export interface BegunStep extends Begun {
 /** A sale or step that an earlier run began, and whether it was carried out. */
 export type UnreportedOperation = (Begun | BegunStep) & { isDone: boolean }
 
-/** How many of the last sales are kept in memory, for a page that sends one again. */
+/** How many recent sales are kept in memory, in case a page retries one. */
 export const rememberedSales = 1_000
 
-/** Each window has one id ahead. With more windows than this, or unused ids, the oldest id is dropped. */
+/** Each window has one id written ahead. Beyond this limit (more windows, or unused ids), the oldest id is dropped. */
 const mostAhead = 8
 
 /** The state built by applying a journal's lines in order. */
@@ -74,7 +77,7 @@ export function createJournalMemory() {
   /** The highest number for each prefix, such as `T01-R`. */
   const lastNumbers = new Map<string, number>()
   let lastMark: TrailMark | undefined
-  /** The sale that was made last, until the next customer is served. */
+  /** The most recent sale, kept until the next customer is served. */
   let latest: string | undefined
   let salesSinceSummary = 0
 
@@ -104,7 +107,7 @@ export function createJournalMemory() {
     get latest() {
       return latest
     },
-    /** The line to write next, once as many sales as are remembered have followed the last summary. */
+    /** The summary line to write next, once `rememberedSales` sales have followed the previous summary. */
     dueSummary(): Summary | undefined {
       if (salesSinceSummary < rememberedSales) return undefined
       return {

@@ -34,7 +34,7 @@ const order = (orderId: string): Order => ({
   operations: [],
 })
 
-it('remembers what was begun and has no end, and what was sold', async () => {
+it('remembers unfinished and completed sales', async () => {
   const first = await openJournal(path, quietLog)
   for (const id of ['a', 'b', 'c']) await first.begin({ orderId: id, at: '' })
   await first.ended('a', order('a'))
@@ -47,7 +47,7 @@ it('remembers what was begun and has no end, and what was sold', async () => {
   await second.close()
 })
 
-it('remembers a sale as the last step on it left it', async () => {
+it('remembers a sale’s state after its latest step', async () => {
   const journal = await openJournal(path, quietLog)
   await journal.begin({ orderId: 'a', at: '' })
   await journal.ended('a', order('a'))
@@ -84,13 +84,13 @@ describe('a journal of many sales', () => {
     expect([...journal.sold.keys()][0]).toBe(`sale-${sales - rememberedSales + 1}`)
   }
 
-  it('is opened without its old lines, and still knows what they left open', async () => {
+  it('opens without reading its old lines, but keeps the entries they left open', async () => {
     const lines = await written()
     await writeFile(path, ['{"v":2,"t":"would stop a start that read it"}', ...lines].join('\n'))
     await expectWhole()
   })
 
-  it('is read from further back where a summary is torn', async () => {
+  it('is read from further back if a summary is incomplete', async () => {
     const lines = await written()
     await writeFile(
       path,
@@ -107,7 +107,7 @@ describe('a journal of many sales', () => {
   })
 })
 
-it('cuts off a line that a crash tore, and goes on after it', async () => {
+it('truncates a line left incomplete by a crash, and continues writing', async () => {
   const first = await openJournal(path, quietLog)
   await first.begin({ orderId: 'a', at: '' })
   await first.close()
@@ -121,7 +121,7 @@ it('cuts off a line that a crash tore, and goes on after it', async () => {
   expect(lines.map(line => (JSON.parse(line) as { orderId: string }).orderId)).toEqual(['a', 'b'])
 })
 
-it('skips a line that is no JSON and keeps the others', async () => {
+it('skips a line that is not valid JSON and keeps the others', async () => {
   const first = await openJournal(path, quietLog)
   await first.begin({ orderId: 'a', at: '' })
   await first.close()
@@ -131,7 +131,7 @@ it('skips a line that is no JSON and keeps the others', async () => {
   await second.close()
 })
 
-it('knows the last numbers that a terminal gave, also on orders of others', async () => {
+it('tracks the last numbers that a terminal issued, including on other terminals’ orders', async () => {
   const journal = await openJournal(path, quietLog)
   const payment = { paymentId: 'p', method: 'cash', status: 'captured', amountMinor: 1, at: '' } as const
   const paid = { ...order('a'), payments: [{ ...payment, receipt: 'T01-R000007' }] }
@@ -142,7 +142,7 @@ it('knows the last numbers that a terminal gave, also on orders of others', asyn
   await journal.close()
 })
 
-it('remembers how far the audit trail had come with the last sale that says so', async () => {
+it('remembers the audit trail position from the last sale that recorded one', async () => {
   const first = await openJournal(path, quietLog)
   expect(first.lastMark).toBeUndefined()
   await first.ended('a', order('a'), { lastAudit: 7, auditHash: 'seven' })
@@ -152,11 +152,11 @@ it('remembers how far the audit trail had come with the last sale that says so',
   expect((await openJournal(path, quietLog)).lastMark).toEqual({ lastAudit: 8, auditHash: 'eight' })
 })
 
-describe('what an earlier life was in the middle of', () => {
+describe('work interrupted in an earlier run', () => {
   const saleSummary = { action: 'sale', eventNames: ['X'], tickets: 2, currency: 'EUR', paid: [], back: [] }
   const step = { orderId: 'a', at: '' }
 
-  it('is untold once its end is found, through any further start, until a cashier was told', async () => {
+  it('stays unreported across restarts once it is settled, until a cashier has seen it', async () => {
     const first = await openJournal(path, quietLog)
     for (const id of ['made', 'buried', 'seen'])
       await first.begin({ orderId: id, at: 'noon', deal: saleSummary })
@@ -192,7 +192,7 @@ describe('what an earlier life was in the middle of', () => {
     await fourth.close()
   })
 
-  it('may be showing the last sale: that is untold too, unless the terminal was closed or went on', async () => {
+  it('includes the last sale, which may not have been shown, unless the terminal closed normally or moved on', async () => {
     const first = await openJournal(path, quietLog)
     await first.begin({ orderId: 'a', at: '' })
     await first.ended('a', order('a'))
@@ -208,7 +208,7 @@ describe('what an earlier life was in the middle of', () => {
     await first.close()
   })
 
-  it('is not the last sale, once the next customer has chosen a ticket', async () => {
+  it('excludes the last sale once the next customer has chosen a ticket', async () => {
     const first = await openJournal(path, quietLog)
     await first.begin({ orderId: 'a', at: '' })
     await first.ended('a', order('a'))
@@ -219,7 +219,7 @@ describe('what an earlier life was in the middle of', () => {
     await first.close()
   })
 
-  it('is not told of an order that waits for a card: the cashier is asked about that', async () => {
+  it('is not reported for an order with a pending card, since the cashier is prompted about that', async () => {
     const first = await openJournal(path, quietLog)
     await first.begin({ orderId: 'a', at: '', deal: saleSummary })
     await first.close()

@@ -40,7 +40,7 @@ function keep(till: TestTerminal, connection: Connection = till.connection) {
   const seen = keptInMemory<string>()
   return begun(keepLostSales({ ...till, connection, terminalId: till.id, clock, journalPath, seen, log }))
 }
-/** Settles when the terminal has compared its journal with the cluster. */
+/** Resolves when the terminal has compared its journal with the cluster. */
 const compared = ({ id, replica }: TestTerminal) => expect.poll(() => comparedWith(id)).toBe(replica.epoch)
 
 async function sell({ selling, seller }: TestTerminal, ...slots: number[]) {
@@ -54,7 +54,7 @@ const claimOn = async (slot: number) => {
   return kv && keyspace.claim.read(kv)
 }
 
-it('keeps the places of what the cluster has forgotten, at a terminal that runs on', async () => {
+it('blocks the places of sales that the cluster has lost, at a terminal that keeps running', async () => {
   await enrol('T01', 'T02')
   const [till, other] = [await venue.start('T01'), await venue.start('T02')]
   await sell(till, 0)
@@ -101,7 +101,7 @@ it('finds them after a crash between the first new sale and the comparison', asy
   await keeping.close()
 })
 
-it('keeps the place that an exchange was for, where the cluster has forgotten the exchange', async () => {
+it('blocks the new place of an exchange that the cluster has lost', async () => {
   await enrol('T01')
   const till = await venue.start()
   const { orderId } = await sell(till, 1)
@@ -127,7 +127,7 @@ async function exchange({ selling, seller }: TestTerminal, orderId: string, from
   await selling.exchange(seller, { ...step, payments: [], to: { method: 'cash' } })
 }
 
-it('keeps the places of what a terminal of an older release lists, and frees them when that says that it is settled', async () => {
+it('blocks the places of lost sales listed by an older terminal, and frees them when it marks them as settled', async () => {
   await enrol('T01')
   const till = await venue.start()
   const forget = await forgetfulFromNow(venue.keys)
@@ -144,7 +144,7 @@ it('keeps the places of what a terminal of an older release lists, and frees the
       compare: [],
       success: [put(keyspace.lost.key('T01', order.orderId), keyspace.lost.encode(value))],
     })
-  // The older till writes back what it read, with one field more.
+  // The older till writes back the record it read, with one extra field.
   const settled = { at: new Date().toISOString(), by: 'ada' }
   await write({ ...lost, settled })
   await expect.poll(() => claimOn(1)).toBeUndefined()
@@ -153,7 +153,7 @@ it('keeps the places of what a terminal of an older release lists, and frees the
   await keeping.close()
 })
 
-it('asks as little of the cluster at a start, however long the journal is', async () => {
+it('makes the same number of cluster requests at startup, however long the journal is', async () => {
   await enrol('T01')
   const till = await venue.start()
   for (let slot = 0; slot < 12; slot++) await sell(till, slot)
@@ -175,18 +175,18 @@ it('asks as little of the cluster at a start, however long the journal is', asyn
   const journalPath = join(till.dataDir, journalName)
   const keeping = begun(keepLostSales({ ...again, terminalId: 'T01', clock, journalPath, seen, log }))
   await expect.poll(() => reads).toBe(atStart + 2)
-  // Time enough to begin with the orders of the journal.
+  // Allow enough time for it to start checking the journal's orders.
   for (let n = 0; n < 3; n++) await again.caughtUp()
   expect(reads).toBe(atStart + 2)
   await keeping.close()
 })
 
-it('lists every sale where the cluster was restored by hand to before the first of them', async () => {
+it('lists every sale if the cluster was manually restored to before the first one', async () => {
   const forget = await forgetfulFromNow(venue.keys)
   const till = await venue.start()
   const { orderId } = await sell(till, 1)
   await forget()
-  // The same venue, of which nothing but the event is known.
+  // The same venue, containing only the event.
   await enrol('T01')
   const again = await venue.start('T01', { dataDir: till.dataDir })
   const keeping = keep(again)

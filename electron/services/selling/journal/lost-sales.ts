@@ -9,21 +9,21 @@ import { lostStep, missingSales } from './missing-sales'
 
 interface KeepLostSalesOptions extends TerminalParts {
   journalPath: string
-  /** The cluster that this terminal was in last. */
+  /** The cluster that this terminal last belonged to. */
   seen: PersistedValue<string>
 }
 
 /**
- * A cluster can lose confirmed writes, through a restore or data loss on its nodes. This terminal notices by its
- * ledger, or by a new cluster id. It then looks up every completed sale and step of its journal. It records the missing
- * ones in the cluster and blocks their places until somebody decides about them. Finally it notes the comparison in its
- * permanent record; until then, other terminals know that they are waiting for it.
+ * A cluster can lose confirmed writes, through a restore or data loss on its nodes. This terminal detects that from its
+ * sequences or from a new cluster id. It then looks up every completed sale and step in its journal, records the missing
+ * ones in the cluster, and blocks their places until a user resolves them. Finally it notes the comparison in its
+ * permanent record; until then, the other terminals treat its comparison as pending.
  */
 export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const { connection, replica, terminalId, auditLog, journalPath, seen, log } = options
   const ownKey = keyspace.terminal.key(terminalId)
   let noted = Promise.resolve()
-  /** A cluster that knows nothing of what was sold here, and so may be another venue's. */
+  /** A cluster that has no trace of this terminal's sales, and so may belong to another venue. */
   let stranger: string | undefined
 
   /** The cluster id that this terminal last compared its journal with; undefined while the terminal has no record. */
@@ -35,7 +35,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const wasRestored = () => replica.state.settings.has(keyspace.config.restored.key())
 
   async function compare(signal: AbortSignal): Promise<void> {
-    // Rereading the ledger requests the comparison if the cluster has lost data.
+    // Rereading the sequences triggers the comparison if the cluster has lost data.
     await auditLog.inTurn(() => {
       auditLog.forget()
       return auditLog.latest()
@@ -69,7 +69,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
       compare: [unchanged(ownKey, kv.modRevision)],
       success: [put(ownKey, done)],
     })
-    // The terminal may have been asked to compare again meanwhile.
+    // Another comparison may have been requested in the meantime.
     if (!succeeded) await compare(signal)
   }
 
@@ -86,7 +86,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const comparing = backgroundJob(options, {
     name: 'lost-sales',
     does: 'compare the journal with the cluster',
-    // A running watch can miss that the cluster was rolled back. The ledger shows it, so read that regularly.
+    // A running watch can miss a rollback of the cluster. The sequences reveal it, so read them regularly.
     everyMs: 60_000,
     againMs: 5_000,
     atOnce: true,
@@ -94,7 +94,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
       await compare(signal)
       await finishForOlder(connection, replica)
     },
-    /** Nothing is written into the data folder after it. */
+    /** Nothing is written to the data folder after closing. */
     async onClose() {
       stopListening()
       await noted.catch(() => {})
@@ -103,7 +103,10 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   return comparing
 }
 
-/** Lists a lost sale or step, and keeps its places. Another terminal may know more of the order, since it changed it later. */
+/**
+ * Records a lost sale or step and blocks its places. Another terminal that changed the order later may have a newer state
+ * of it.
+ */
 export async function listLost(
   { connection, replica }: Uses<'connection' | 'replica'>,
   lost: StoredLostSale,
@@ -117,7 +120,7 @@ export async function listLost(
       return listLost({ connection, replica }, { ...lost, lostId: `${lost.lostId}.${lost.orderId}` })
     const isNews = !there || (lost.order?.operations.length ?? 0) > (there.order?.operations.length ?? 0)
     if (there?.settled) {
-      // The order has come back since it was missed here, but without the steps that only this journal has.
+      // The order has been recovered since it was found missing, but without the steps that only this journal contains.
       const step = isNews && there.settled.broughtBack && !lost.action && lost.order?.steps?.at(-1)
       if (step && lost.order)
         await listLost({ connection, replica }, lostStep(lost.order, step.operationId, step.terminalId))

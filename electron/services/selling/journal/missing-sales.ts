@@ -8,14 +8,15 @@ import { type CompletedOperation, doneIn } from './index'
 
 /** How many orders are read at a time. */
 const batch = 50
-/** How many places a lost sale's summary names. */
+/** The maximum number of places listed in a lost sale's summary. */
 const namedPlaces = 12
 
 /**
- * Looks in the cluster for everything that the journal at `path` has as done.
- * @param options.isOurs whether the cluster is surely this venue's: else it must know an order, or an event of one
- * @returns the missing sales and steps; undefined if the cluster knows nothing of this journal, and so may be another
- * venue's
+ * Looks up every completed sale and step from the journal at `path` in the cluster.
+ * @param options.isOurs whether the cluster is known to be this venue's; if not, it must contain one of the orders or one
+ * of their events
+ * @returns the missing sales and steps; undefined if the cluster has no trace of this journal, and so may belong to
+ * another venue
  */
 export async function missingSales(options: {
   connection: Connection
@@ -27,7 +28,7 @@ export async function missingSales(options: {
 }): Promise<StoredLostSale[] | undefined> {
   const { connection, path, terminalId, hasEvent, signal } = options
   let knowsUs = false
-  /** The missing orders, each as its last journal line has it, so that returned tickets claim no place. */
+  /** The missing orders, each in its latest journalled state, so that returned tickets do not claim a place. */
   const orders = new Map<string, Order>()
   /** The missing steps of orders that exist. Only the last step carries the order's state. */
   const steps = new Map<string, StoredLostSale[]>()

@@ -16,7 +16,7 @@ function isWhole(bytes: Buffer): boolean {
   }
 }
 
-/** The byte from which a start reads the journal: that of the last summary which all remembered sales follow, or else 0. */
+/** The byte offset at which to start reading the journal: that of the last summary preceding all remembered sales, or 0. */
 export async function startOfRecentPart(path: string): Promise<number> {
   let sales = 0
   for await (const { bytes, start } of linesBackwards(path)) {

@@ -24,7 +24,7 @@ afterEach(() => rm(dataDir, { recursive: true, force: true }))
 it.each([
   ['a newer build wrote', JSON.stringify({ v: 99 })],
   ['is damaged', '{"v":1,'],
-])('starts and sells beside an order of an earlier life that %s, and keeps it open', async (_, value) => {
+])('starts and sells despite an order from an earlier run that %s, and keeps that order open', async (_, value) => {
   const namespace = cluster.freshNamespace()
   const direct = cluster.connection(namespace)
   await openSmallVenue(direct)

@@ -8,8 +8,8 @@ import type { Journal } from '.'
 import type { Begun } from './journal-memory'
 
 /**
- * Settles one order of an earlier run. An order that this build cannot read, because a newer one wrote it or because it
- * is damaged, stays open for the next start: the till sells, and the screens of the admin name the key.
+ * Settles one order from an earlier run. If this build cannot read the order, because a newer build wrote it or it is
+ * damaged, it stays open until the next start. The till carries on selling, and the admin screens list the key.
  */
 export async function unlessIllegible(log: Log, orderId: string, settle: () => Promise<void>): Promise<void> {
   try {
@@ -24,8 +24,9 @@ export async function unlessIllegible(log: Log, orderId: string, settle: () => P
 }
 
 /**
- * Finds sales made under ids written ahead, whose journal lines a power cut lost. The ledger is fenced first, so no
- * late message can create an absent order. No tombstone is needed, and a window can still use such an id.
+ * Finds sales made under written-ahead ids whose journal lines were lost in a power cut. The terminal's sequences are
+ * fenced first, so a late message cannot create an order that is found to be absent. No tombstone is needed, and a window
+ * can still use such an id.
  */
 export async function findSalesAhead(
   journal: Journal,

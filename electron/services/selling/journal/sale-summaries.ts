@@ -4,7 +4,7 @@ import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { SaleSummary, SaleSummaryPart } from '#shared/selling/sale-summary'
 import { actionOf, type Making } from '../sales/order-transactions'
 
-/** What changes hands when these tickets become an order. */
+/** Summarises the tickets and money involved when these tickets become an order. */
 export function summaryOfSale(
   lines: readonly TicketLine[],
   { currency, making }: { currency: string; making: Making },
@@ -14,7 +14,7 @@ export function summaryOfSale(
 }
 
 /**
- * What changes hands when a step turns `before` into `after`.
+ * Summarises the tickets and money involved when a step turns `before` into `after`.
  * @returns undefined if no money moves
  */
 export function summaryOfStep(before: Order, after: Order, action: string): SaleSummary | undefined {

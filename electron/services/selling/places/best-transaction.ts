@@ -10,27 +10,26 @@ import type { RequiredPlace } from '../../../data/replica'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import type { PlaceChoice } from './choose'
 
-/** A transaction on one of several sets of places, whichever is free first. */
+/** A transaction that takes the first available of several sets of places. */
 export interface OneOf {
   txn: Txn
-  /** Every place that it needs free, in the order in which a refusal reads their claims back. */
+  /** Every place that must be available, in the order in which a failed transaction reads back their claims. */
   asked: readonly RequiredPlace[]
-  /** Which set was taken; nothing when none was. */
+  /** The index of the set that was taken; undefined if none was. */
   taken(result: TxnResult): number | undefined
 }
 
 /**
- * Takes the first of `alternatives` that is free: each is in the else branch of the one before. The outer transaction
- * compares what must hold whichever is taken: `compare`, and the places that all of them have. As many alternatives are
- * offered as one transaction carries. Reads back when refused: the keys `reads`, then the claims of `asked`, in this
- * order.
+ * Takes the first available of `alternatives`, each nested in the else branch of the previous one. The outer transaction
+ * checks the shared conditions: `compare`, and the places common to all alternatives. It includes as many alternatives as
+ * fit in one transaction. On failure it reads back the keys `reads`, then the claims of `asked`.
  * @throws Refusal `LIMIT_EXCEEDED` if the first alternative has too many places and rivals to compare
  */
 export function oneOf(
   step: Pick<PlaceChoice, 'alternatives' | 'needs'> & {
     compare: readonly Compare[]
     reads: readonly string[]
-    /** Places that need not be free, because the caller owns them. `compare` must cover their owner. */
+    /** Places that need not be available, because the caller owns them. `compare` must cover their owner. */
     mine?: readonly Place[]
     /** The writes if set `index` is taken. Every set needs the same number of them, apart from those for `mine`. */
     write(lines: readonly TicketLine[], index: number): readonly Op[]
@@ -85,7 +84,7 @@ export function oneOf(
   }
 }
 
-/** The outer `succeeded` confirms only the shared compares. The nested results say which alternative was free. */
+/** The outer `succeeded` confirms only the shared compares. The nested results show which alternative was available. */
 function branchTaken({ succeeded, results }: TxnResult): number | undefined {
   if (!succeeded) return undefined
   let [branch] = results
@@ -97,9 +96,9 @@ function branchTaken({ succeeded, results }: TxnResult): number | undefined {
 }
 
 /**
- * How many alternatives fit in one transaction. Each nests one level deeper, and each level's longest list counts
- * towards the limit. The last level also reads back every requested place.
- * @param size.places for each alternative, the number of places that not all share; it may be one or many
+ * How many alternatives fit in one transaction. Each nests one level deeper, and each level's longest list counts towards
+ * the limit. The last level also reads back every requested place.
+ * @param size.places for each alternative, the number of its places (one or more) that are not common to all
  */
 function offerable(size: { compares: number; reads: number; writes: number; places: number[] }): number {
   let used = Math.max(size.compares, size.reads)
@@ -113,16 +112,16 @@ function offerable(size: { compares: number; reads: number; writes: number; plac
   return size.places.length
 }
 
-/** A hold of one of several sets of places, whichever is free first. */
+/** A hold on the first available of several sets of places. */
 export interface HoldOneOf extends Pick<OneOf, 'txn' | 'asked'> {
-  /** Which set was taken, and the basket with it; nothing when none was. */
+  /** The set that was taken and the resulting basket; undefined if none was. */
   held(result: TxnResult): { basket: StoredBasket; index: number } | undefined
 }
 
 /**
- * Adds the first of `alternatives` that is free to a basket, opening it when `basketRevision` is 0. The places of
- * `instead` need not be free, since the basket has them: those not taken again are freed in the same step. Reads back
- * when refused: basket, ticket types, claims of `asked`, in this order.
+ * Adds the first available of `alternatives` to a basket, opening the basket when `basketRevision` is 0. The places in
+ * `instead` need not be available, since the basket holds them; any that are not taken again are freed in the same step.
+ * On failure it reads back the basket, the ticket types and the claims of `asked`, in that order.
  */
 export function holdOneOf(
   step: Pick<PlaceChoice, 'alternatives' | 'needs' | 'ticketTypes'> & {
@@ -132,7 +131,7 @@ export function holdOneOf(
     already: readonly TicketLine[]
     instead: readonly TicketLine[]
     leaseId: string
-    /** Gives the new tickets other prices than their own. */
+    /** Overrides the prices of the new tickets. */
     priced?: ((lines: readonly TicketLine[]) => TicketLine[]) | undefined
   },
 ): HoldOneOf {

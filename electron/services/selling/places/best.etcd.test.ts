@@ -67,8 +67,8 @@ const refusalOf = async (work: Promise<unknown>) => {
   return isRefusal(error) ? { code: error.code, data: error.data } : error
 }
 
-describe('asking for the best', () => {
-  it('together with named seats gives the seat beside them, however poor it is', async () => {
+describe('requesting best available', () => {
+  it('together with specific seats gives the adjacent seat, however poor it is', async () => {
     await open()
     const till = await start(1)
     const { areaId, ticketType } = hallTicket
@@ -81,7 +81,7 @@ describe('asking for the best', () => {
     expect(slotsOf(basket)).toEqual([22, 23, 21])
   })
 
-  it('at several tills at once sells every seat once, to the last one', async () => {
+  it('at several tills concurrently sells every seat exactly once', async () => {
     await open({ rows: 10, blocks: [4, 6, 4] })
     const tills = await Promise.all([1, 2, 3, 4, 5, 6].map(number => start(number)))
     const sold: number[] = []
@@ -106,14 +106,14 @@ describe('asking for the best', () => {
     expect(claims.kvs.map(kv => keyspace.claim.read(kv).state)).toEqual(Array(140).fill('sale'))
   })
 
-  it('gives seats side by side, the better ones first, and the rest of a basket stays', async () => {
+  it('gives adjacent seats, best first, and leaves the rest of the basket unchanged', async () => {
     await open()
     const till = await start(1)
     const sale = newSale()
     const hold = (count: number) =>
       till.selling.hold(till.seller, { ...sale, wanted: [bestOf(eventId, count)] })
     const first = slotsOf(await hold(2))
-    // The last row is the nearest to the best distance, its inner seats the nearest to the middle.
+    // The last row is closest to the ideal distance, and its inner seats are closest to the centre.
     expect([
       [18, 19],
       [20, 21],
@@ -124,7 +124,7 @@ describe('asking for the best', () => {
     expect(new Set(both).size).toBe(6)
   })
 
-  it('prices each seat by itself', async () => {
+  it('prices each seat individually', async () => {
     await open()
     const till = await start(1)
     const { priceType: _, ...request } = bestOf(eventId, 2)
@@ -133,7 +133,7 @@ describe('asking for the best', () => {
     expect(basket.stored.lines.map(line => line.priceMinor)).toEqual([30_00, 15_00])
   })
 
-  it('sells at once too', async () => {
+  it('also works for a direct sale', async () => {
     await open()
     const till = await start(1)
     const { orderId } = newSale()
@@ -144,7 +144,7 @@ describe('asking for the best', () => {
     expect(order.lines).toHaveLength(2)
   })
 
-  it('for more than is left says how many are, and where', async () => {
+  it('for more seats than remain reports how many remain, and where', async () => {
     await open()
     const till = await start(1)
     await claim(...Array.from({ length: 21 }, (_, slot) => slot))
@@ -155,7 +155,7 @@ describe('asking for the best', () => {
     })
   })
 
-  it('gives what is left, in pieces, before it says that nothing is', async () => {
+  it('gives scattered seats before reporting that none are left', async () => {
     await open()
     const till = await start(1)
     await claim(...Array.from({ length: 24 }, (_, slot) => slot).filter(slot => ![0, 5, 23].includes(slot)))
@@ -165,7 +165,7 @@ describe('asking for the best', () => {
     expect(await refusalOf(holdBest(till, 1))).toMatchObject({ code: 'SOLD_OUT', data: { left: 0 } })
   })
 
-  it('does not call a venue sold out that its picture has not seen yet', async () => {
+  it('does not report sold out from a stale replica', async () => {
     await open({ rows: 1, blocks: [3] })
     await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
     const till = await start(1, [proxy.address])
@@ -173,7 +173,7 @@ describe('asking for the best', () => {
     const others = [0, 1, 2].filter(slot => slot !== first)
     await claim(...others)
     await till.caughtUp()
-    // The places become free, but the watch reports it late.
+    // The places become available, but the watch reports it late.
     proxy.delayAnswers(100)
     await keys.txn({ compare: [], success: others.map(slot => remove(keyOf(slot))) })
     expect(slotsOf(await holdBest(till, 2)).sort()).toEqual(others)
@@ -201,7 +201,7 @@ describe('asking for the best', () => {
     expect(everybody).not.toContain(17)
   })
 
-  it('whose answer is lost is the hold that the cluster has', async () => {
+  it('returns the hold stored in the cluster when the response is lost', async () => {
     await open()
     await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
     const till = await start(1, [proxy.address])
@@ -221,8 +221,8 @@ describe('asking for the best', () => {
   })
 })
 
-describe('the best seats, taken by somebody in the moment they are asked for', () => {
-  /** A till whose seats are taken just before its first transaction that writes a key `of` arrives. */
+describe('best available seats that are taken just as they are requested', () => {
+  /** A till whose seats are taken just before the cluster receives its first transaction that writes a key of kind `of`. */
   const startBehind = async (of: string) => {
     const seen = { asked: 0, stolen: [] as number[] }
     const behind = (): Connection => {
@@ -249,7 +249,7 @@ describe('the best seats, taken by somebody in the moment they are asked for', (
   const firstBranch = ({ success: [branch] }: Txn) =>
     branch?.op === 'txn' ? branch.txn.compare.map(({ key }) => Number(keyspace.claim.parts(key)?.[2])) : []
 
-  it('are others in the same transaction of a sale at once', async () => {
+  it('are replaced by others within the same transaction in a direct sale', async () => {
     await open()
     const { terminal, seen } = await startBehind('order:')
     const expectedMinor = 2 * hallTicket.priceMinor
@@ -269,7 +269,7 @@ describe('the best seats, taken by somebody in the moment they are asked for', (
     expect((await auditKeyspace(keys)).violations).toEqual([])
   })
 
-  it('are others in the same transaction for every wish of a basket', async () => {
+  it('are replaced by others within the same transaction for every request in a basket', async () => {
     await open()
     const { terminal, seen } = await startBehind('basket:')
     const wanted = [bestOf(eventId, 2), bestOf(eventId, 3)]
@@ -329,7 +329,7 @@ describe('one transaction with several sets of places', () => {
   }
   const free = async () => 24 - (await keys.range('claim:', 'claim;')).count
 
-  it('takes the first that is free, and nothing of the others', async () => {
+  it('takes the first available set and nothing from the others', async () => {
     await open()
     await claim(0, 3)
     const { txn, held, stored } = await step(pairs(0, 2, 4, 6))
@@ -341,7 +341,7 @@ describe('one transaction with several sets of places', () => {
     expect(await free()).toBe(20)
   })
 
-  it('takes nothing, and tells whose each is, when none is free', async () => {
+  it('takes nothing, and reports who has each place, when no set is available', async () => {
     await open()
     await claim(0, 3)
     const { txn, held, stored } = await step(pairs(0, 2))
@@ -353,7 +353,7 @@ describe('one transaction with several sets of places', () => {
     expect(await free()).toBe(22)
   })
 
-  it('takes nothing when the ticket type was edited, whatever is free', async () => {
+  it('takes nothing when the ticket type was edited, even if places are available', async () => {
     await open()
     const { txn, held, type } = await step(pairs(0, 2))
     await keys.txn({ compare: [], success: [put(type.key, type.value)] })
@@ -361,14 +361,14 @@ describe('one transaction with several sets of places', () => {
     expect(await free()).toBe(24)
   })
 
-  it('takes nothing when its basket is another one by then', async () => {
+  it('takes nothing when its basket has changed', async () => {
     await open()
     const { txn, held } = await step(pairs(0, 2), { basketRevision: 1 })
     expect(held(await keys.txn(txn))).toBeUndefined()
     expect(await free()).toBe(24)
   })
 
-  it('takes nothing when a place that all of them have is taken', async () => {
+  it('takes nothing when a place common to all sets is taken', async () => {
     await open()
     await claim(9)
     const both = line(9)
@@ -377,7 +377,7 @@ describe('one transaction with several sets of places', () => {
     expect(await free()).toBe(23)
   })
 
-  it.each([1, 2, 3, 8, 20, 50, 100])('carries groups of %i, as many as etcd takes', async count => {
+  it.each([1, 2, 3, 8, 20, 50, 100])('includes as many groups of %i as etcd accepts', async count => {
     await open()
     const groups = Array.from({ length: 24 }, (_, n) =>
       Array.from({ length: count }, (_, seat) => line(1_000 * n + seat)),

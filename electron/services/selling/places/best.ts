@@ -26,16 +26,17 @@ import {
 const widestSpread = 64
 /** How many alternative groups one request offers. Each makes the request larger. */
 const offered = 5
-/** How many it offers when few seats are left and every till wants them. */
+/** How many it offers when few seats are left and all tills are competing for them. */
 const offeredAtLast = 16
 
 /**
- * The groups of seats for a wish, in the order to try them. Tills that all chose the very best would collide, so the
- * first group is drawn from the `few` best. The others follow in case somebody was faster.
- * @param taken places not to give, beside those the replica knows to be taken
- * @param own places that may be given although they are taken: the caller holds them
- * @param party places that the same request names: the seats beside them come first
- * @throws Refusal `NOT_FOUND` where no numbered seats are sold, `SOLD_OUT` with what is left and where
+ * The groups of seats for a request, in the order to try them. Tills that all chose the very best would collide, so the
+ * first group is drawn from the `few` best. The others are fallbacks in case another till wins the race.
+ * @param taken places to exclude, in addition to those taken in the replica
+ * @param own places that may be offered although they are taken, because the caller holds them
+ * @param party specific places in the same request; adjacent seats are preferred
+ * @throws Refusal `NOT_FOUND` if no numbered seats are sold, `SOLD_OUT` with the number and location of the remaining
+ * seats
  */
 export function bestPlaces(
   state: ReplicaState,
@@ -68,8 +69,8 @@ export function bestPlaces(
 }
 
 /**
- * Draws the first group from those of the `few` best that are about as good as the best, and each further group from
- * twice as many. Tills that followed the same list would collide at every step.
+ * Draws the first group at random from the `few` best, considering only those close in quality to the very best. Each
+ * further group is drawn from a pool twice as large. Tills that followed the same list would collide at every step.
  */
 function inTurn(
   ranked: readonly BestGroup[],
@@ -99,7 +100,10 @@ interface AreaPart extends SeatedPart {
   area: Area
 }
 
-/** An event's seated areas, each with a test for the seats that can be given. Only that test needs the event loaded. */
+/**
+ * An event's seated areas, each with a predicate for the seats that can be offered. Only the predicate needs the event to
+ * be loaded.
+ */
 export function seatedParts(
   state: ReplicaState,
   inventory: EventInventory,
@@ -149,13 +153,13 @@ function soldOut(
 
 /** How widely a till spreads its choice of best seats. More collisions make the spread wider. */
 export interface Spread {
-  /** From how many groups the first is drawn. */
+  /** The size of the pool that the first group is drawn from. */
   readonly few: number
   /** Records whether another till had already taken a request's first group. */
   met(others: boolean): void
 }
 
-/** A till that is alone gives the very best; one that finds it taken doubles its spread, and narrows it slowly. */
+/** Without contention, a till offers the very best seats. After a collision it doubles its spread, then narrows it gradually. */
 export function createSpread(): Spread {
   let few = 1
   return {

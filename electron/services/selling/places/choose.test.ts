@@ -130,8 +130,8 @@ function refusalOf(work: () => unknown) {
   throw new Error('it was not refused')
 }
 
-describe('what a cashier asks for becomes', () => {
-  it('a numbered seat with its label, its price, and the ticket type whose revision holds it', () => {
+describe('a cashier’s request becomes', () => {
+  it('a numbered seat with its label, its price, and the ticket type whose revision guarantees that price', () => {
     const { lines, ticketTypes, currency, random } = choosing([slot(0)])
     expect(lines).toMatchObject([
       { areaName: 'Hall', placeLabel: 'Row A, seat 1', priceMinor: 40_00, eventName: 'A Recital' },
@@ -143,14 +143,14 @@ describe('what a cashier asks for becomes', () => {
     })
   })
 
-  it('free numbers, none of them twice, none that is taken', () => {
+  it('available numbers, with no duplicates and none that is taken', () => {
     const { lines, random } = choosing([any(2), any(2)], { state: stateWith({ claimed: [0, 3] }) })
     expect(lines.map(line => line.slot).sort()).toEqual([1, 2, 4, 5])
     expect(random).toBe(true)
   })
 })
 
-describe('a wish is refused', () => {
+describe('a request is refused', () => {
   it.each<[string, PlaceSelection[], string]>([
     ['for an event that is not there', [{ ...any(1), eventId: 'nowhere' }], 'NOT_FOUND'],
     ['for a ticket type that is not there', [any(1, 'golden')], 'NOT_FOUND'],
@@ -165,7 +165,7 @@ describe('a wish is refused', () => {
     expect(refusalOf(() => choosing(wanted)).code).toBe(code)
   })
 
-  it('with what is left, when that is too little', () => {
+  it('with the number remaining, when too few remain', () => {
     const state = stateWith({ claimed: [0, 1, 2, 3, 4] })
     expect(refusalOf(() => choosing([any(2)], { state }))).toMatchObject({
       code: 'SOLD_OUT',
@@ -173,7 +173,7 @@ describe('a wish is refused', () => {
     })
   })
 
-  it('when what is in the basket already makes it too many', () => {
+  it('when it exceeds the limit together with the tickets already in the basket', () => {
     const { lines } = choosing([any(3)])
     expect(refusalOf(() => choosing([any(2)], { already: lines }))).toMatchObject({
       code: 'LIMIT_EXCEEDED',
@@ -181,7 +181,7 @@ describe('a wish is refused', () => {
     })
   })
 
-  it('when the event is not on sale, saying why', () => {
+  it('when the event is not on sale, with the reason', () => {
     const state = stateWith({ event: { ...event, status: 'cancelled' } })
     expect(refusalOf(() => choosing([any(1)], { state }))).toMatchObject({
       code: 'NOT_ON_SALE',

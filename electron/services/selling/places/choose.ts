@@ -29,28 +29,28 @@ import { requireNotLent } from './conflicts'
 import { neededFree, requireNoRivals, rivalsAmong } from './rivals'
 
 /**
- * A request made concrete: priced tickets, and the ticket types whose revisions guarantee those prices. A party's
- * tickets get their shares later, from `withPartyShares`, when all tickets of the basket or the order are together.
+ * A resolved request: priced tickets, and the ticket types whose revisions guarantee those prices. A party's tickets get
+ * their shares later, from `withPartyShares`, once all the tickets of the basket or order are known.
  */
 export interface PlaceChoice {
   lines: TicketLine[]
   ticketTypes: Versioned<TicketType>[]
   currency: string
-  /** Some places were drawn at random: after a conflict, others may do. */
+  /** Some places were drawn at random, so others can be tried after a conflict. */
   random: boolean
-  /** The lines, and what could be had instead of them: one set of places after another, at the same prices. */
+  /** The lines followed by their fallbacks: alternative sets of places at the same prices. */
   alternatives: readonly (readonly TicketLine[])[]
   /** The places that must have no claim for a line to be taken: its own, and its rivals. */
   needs(line: TicketLine): readonly RequiredPlace[]
 }
 
 /**
- * Turns what a cashier asked for into tickets, from what this terminal knows. Nothing here is certain: the transaction
+ * Turns a cashier's request into tickets, using this terminal's replica. The result is provisional: the transaction
  * compares every ticket type and every slot.
- * @param taken places not to draw, beside those the replica knows to be taken
- * @param own places that may be drawn although they are taken: the caller holds them
- * @param isEarly a sale that has not opened yet is no obstacle
- * @param few from how many of the best groups one is drawn (8)
+ * @param taken places to exclude, in addition to those taken in the replica
+ * @param own places that may be drawn although they are taken, because the caller holds them
+ * @param isEarly allows tickets that are not on sale yet
+ * @param few how many of the best groups to draw from (default 8)
  * @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `SOLD_OUT`, `LIMIT_EXCEEDED`, `ONE_CURRENCY`, and `SEAT_TAKEN` for a place
  * that is requested twice or together with its rival
  */
@@ -72,9 +72,9 @@ export function choose(
   const currencies = new Set<string>()
   const rules = rulesOf(state)
   const named = wanted.filter(want => want.pick === 'slot')
-  /** What each wish for the best may get, one group after another. */
+  /** The candidate groups for each best-available request, in order. */
   const best: TicketLine[][][] = []
-  // Wishes for the best seats go last, and choose from what the other wishes leave.
+  // Best-available requests go last, and choose from the seats that the other requests leave.
   for (const want of [...wanted].sort((a, b) => Number(a.pick === 'best') - Number(b.pick === 'best'))) {
     const { inventory, event, type } = find(state, want)
     const reason = whyNotOnSale(event, type.value, options.nowMs, venueOf(state)?.timeZone)
@@ -127,8 +127,8 @@ export function choose(
 }
 
 /**
- * Combines several wishes for best seats: the first group of each, then the second of each, and so on, if the groups do
- * not overlap.
+ * Combines several best-available requests: the first group of each, then the second of each, and so on, provided the
+ * groups do not overlap.
  * @param lines all tickets of the first choice
  */
 function together(lines: readonly TicketLine[], best: readonly TicketLine[][][]): TicketLine[][] {
@@ -188,8 +188,8 @@ function oneSlot(
 }
 
 /**
- * The caller's own places first, and then free numbers at random: tills that all took the lowest would collide on every
- * sale (five times slower at 8 tills, fifteen times at 32).
+ * Picks the caller's own places first, then available numbers at random. If all tills took the lowest, they would collide
+ * on every sale (five times slower with 8 tills, fifteen times with 32).
  */
 function anySlots(
   state: ReplicaState,
@@ -214,7 +214,10 @@ function anySlots(
   return drawn.flatMap(slot => placeAt(state, inventory, { areaId: area.areaId, slot }) ?? [])
 }
 
-/** In a half-sold area, two random draws find a free place on average. Only a fuller area needs a complete scan. */
+/**
+ * In a half-sold area, it takes two random draws on average to find an available place. Only a fuller area needs a
+ * complete scan.
+ */
 const throwsPerPlace = 8
 
 function draw(

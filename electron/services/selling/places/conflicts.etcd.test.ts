@@ -4,7 +4,7 @@ import { holdExpired } from './conflicts'
 
 const { open, orderOf } = movingVenue()
 
-it('does not offer a seat again that a new plan has taken away', async () => {
+it('does not offer a seat again after a new plan has removed it', async () => {
   const { cashier, move } = await open(grid(withoutRows(1)))
   const orderId = await sell(cashier, 0, 10)
   const { lines } = await orderOf(orderId)

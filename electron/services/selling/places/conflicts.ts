@@ -7,12 +7,12 @@ import { flattened } from '../../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../../data/keyspace'
 import { type RequiredPlace, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../data/replica'
 
-/** What a refused transaction read back, one entry for each key. */
+/** The values that a failed transaction read back, one per key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {
   return flattened(results).map(result => (result.op === 'get' ? result.kvs[0] : undefined))
 }
 
-/** Which of `lines` somebody has, by the claims that were read with the refusal, in the same order. */
+/** Which of `lines` are taken, according to the claims that the failed transaction read back in the same order. */
 export function takenPlaces(
   lines: readonly RequiredPlace[],
   claims: readonly (KeyValue | undefined)[],
@@ -42,8 +42,8 @@ export function takenPlaces(
 }
 
 /**
- * The refusal for an ended hold. It lists the places that the replica shows as still free.
- * @param why `gone`: the hold did not expire, and this terminal does not know who ended it
+ * The refusal for a hold that has ended. It lists the places that are still available in the replica.
+ * @param why `gone` if the hold did not expire and it is unknown who ended it
  */
 export function holdExpired(
   state: ReplicaState,
@@ -56,7 +56,7 @@ export function holdExpired(
     const { eventId, areaId, slot, placeLabel } = line
     const place = { eventId, areaId, slot, placeLabel }
     const inventory = state.inventories.get(eventId)
-    // A seat that the performance's new plan lacks has no claim, but is not free.
+    // A seat missing from the performance's new plan has no claim, but is not available.
     const taken =
       inventory && placeAt(state, inventory, place)
         ? takenAsShown(state, place)
@@ -68,9 +68,10 @@ export function holdExpired(
 }
 
 /**
- * Refuses places that were taken from a block, and their rivals: such a place is not free even when its claim has gone.
- * The replica may decide this, because taking it from the block wrote the ticket types that the caller compares.
- * @param own places that the caller has already
+ * Refuses places that were taken from a block, and their rivals. Such a place is unavailable even after its claim is
+ * gone. It is safe to check this against the replica, because taking a place from a block rewrites the ticket types that
+ * the caller compares.
+ * @param own places that the caller already holds
  * @throws Refusal `SEAT_TAKEN`
  */
 export function requireNotLent(
@@ -99,7 +100,7 @@ export function requireNotLent(
   if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
 }
 
-/** How a place is taken according to the replica; undefined if it is free there. */
+/** How a place is taken according to the replica; undefined if it is available. */
 export function takenAsShown(state: ReplicaState, place: RequiredPlace): TakenPlace | undefined {
   const claims = state.inventories.get(place.eventId)?.areas.get(place.areaId)?.claims
   const shown = claims ? stateOf(claims, place.slot) : slotState.blocked

@@ -15,8 +15,8 @@ export function rivalsAmong(
 }
 
 /**
- * No compare can see a claim that its own transaction writes, so a request for two rivals is refused before it is sent.
- * @param all everything that the requester would then have
+ * A compare cannot see a claim written by its own transaction, so a request for two rivals is refused before it is sent.
+ * @param all every place that the requester would then hold
  * @throws Refusal `SEAT_TAKEN`
  */
 export function requireNoRivals(
@@ -29,7 +29,7 @@ export function requireNoRivals(
   if (last) throw new Refusal('SEAT_TAKEN', { taken: [{ ...last, state: taken }] })
 }
 
-/** Gives a line and its rivals. The same line always gives the same objects, so that alternatives can share them. */
+/** Returns a line and its rivals. The same line always yields the same objects, so that alternatives can share them. */
 export function neededFree(state: ReplicaState): (line: TicketLine) => readonly RequiredPlace[] {
   const known = new Map<TicketLine, RequiredPlace[]>()
   return line => {

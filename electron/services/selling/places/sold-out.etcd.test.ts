@@ -26,7 +26,7 @@ const lateWatch: TestCluster['connection'] = (...wanted) => {
   }
 }
 
-it('does not call a venue sold out, in a sale at once, by a picture that is behind', async () => {
+it('does not report sold out from a stale replica in a direct sale', async () => {
   const namespace = cluster.freshNamespace()
   await openSmallVenue(cluster.connection(namespace), 2)
   await using north = await startTerminal({ connection: lateWatch }, { id: 'T01', namespace })

@@ -56,7 +56,7 @@ function nextChange(replica: Replica, clock: Clock): { happened: Promise<void>; 
   return { happened, stop }
 }
 
-/** A test for whether a place suits the sold-out wish; undefined if the wish has several kinds of ticket. */
+/** A predicate for places that match the sold-out request; undefined if the request has several kinds of ticket. */
 export function placesWanted(
   { state }: Replica,
   wanted: readonly PlaceSelection[],
@@ -71,7 +71,7 @@ export function placesWanted(
   if (!first || !inventory || !sells) return undefined
   return place => {
     const found = place.eventId === first.eventId ? placeAt(state, inventory, place) : undefined
-    // A place from a block goes back to it.
+    // A place taken from a block returns to that block.
     if (!found || state.lent.has(claimKey(place))) return false
     if (sells.by === 'area') return place.areaId === sells.areaId
     const isForWheelchairs = found.kind === 'wheelchair'
@@ -81,7 +81,7 @@ export function placesWanted(
   }
 }
 
-/** Adds to a `SOLD_OUT` how many suitable places lie in other tills' baskets. Any other error stays as it is. */
+/** Adds the number of suitable places in other tills' baskets to a `SOLD_OUT`. Other errors pass through unchanged. */
 export function withOthersBaskets(
   { replica, terminalId }: Uses<'replica' | 'terminalId'>,
   wanted: readonly PlaceSelection[],

@@ -8,7 +8,7 @@ import { oneOf } from './best-transaction'
 
 const seat = (slot: number) => ({ eventId: 'e', areaId: 'a', slot }) as TicketLine
 
-/** A hold of one of these sets of seats, by a basket that has `held` and gives back what it does not keep. */
+/** A hold on one of these sets of seats, by a basket that contains `held` and releases the seats it does not keep. */
 function holdOf(alternatives: number[][], held: number[], others: number) {
   const mine = held.map(seat)
   const keys = Array.from({ length: others }, (_, n) => `k${n}`)
@@ -30,7 +30,7 @@ function holdOf(alternatives: number[][], held: number[], others: number) {
 const seatsOf = (count: number) =>
   fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { minLength: count, maxLength: count })
 
-/** The first set keeps what the basket has, as one adult more beside the others does; the rest are anywhere. */
+/** The first set keeps the basket's seats, as when one more adult is added next to them; the other sets can be anywhere. */
 const requests = fc
   .record({
     count: fc.integer({ min: 1, max: 40 }),
@@ -46,7 +46,7 @@ const requests = fc
     }),
   )
 
-it('never asks etcd for more than it takes, whatever the basket and its alternatives', () => {
+it('never exceeds etcd’s transaction limit, for any basket and alternatives', () => {
   fc.assert(
     fc.property(requests, ({ first, held, rest, others }) =>
       fits(holdOf([first, ...rest], first.slice(0, held), others).txn),
@@ -55,7 +55,7 @@ it('never asks etcd for more than it takes, whatever the basket and its alternat
   )
 })
 
-it('offers many other seats, too, where the first set asks for one new seat and each other one for four', () => {
+it('still offers many alternatives when the first set needs one new seat and each of the others needs four', () => {
   const rest = Array.from({ length: 23 }, (_, n) => [0, 1, 2, 3].map(k => 10 * (n + 1) + k))
   const { txn, asked } = holdOf([[1, 2, 3, 4], ...rest], [1, 2, 3], 3)
   expect(fits(txn)).toBe(true)

@@ -19,7 +19,7 @@ import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
 import { priced, type SalesOptions, saleOf, spend, venueTimeNow } from './sale'
 
-/** How often a sale is tried while the venue seems sold out. */
+/** Maximum attempts at a sale while the event appears to be sold out. */
 const soldOutTries = 8
 
 /** Finds, claims and sells places in one transaction, without a basket. */

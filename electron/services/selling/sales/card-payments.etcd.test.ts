@@ -22,11 +22,11 @@ beforeEach(async () => {
 
 const card = (amountMinor: number) => ({ method: 'card' as const, amountMinor })
 const step = ({ orderId }: Order) => ({ orderId, operationId: newId() })
-/** A step about the card that an order waits for. */
+/** A step that refers to the order's pending card payment. */
 const about = (order: Order) => ({ ...step(order), paymentId: openCard(order)?.paymentId ?? 'none' })
 const device = { by: 'device' as const }
 
-/** One seat that a card is asked to pay for. */
+/** Begins a card payment for one seat. */
 async function begin(
   slot: number,
   payments = [card(hall.adultMinor)] as Parameters<TestTerminal['selling']['beginPayment']>[1]['payments'],
@@ -36,7 +36,7 @@ async function begin(
   return (await north.selling.beginPayment(north.seller, { ...sale, payments })).order
 }
 
-/** The orders of a till that wait for a device, as its pages are told. */
+/** A till's orders that are waiting for a device, as reported to its pages. */
 async function openAt(till: TestTerminal): Promise<Order[]> {
   for await (const message of till.selling.till.follow(undefined, AbortSignal.timeout(5_000)))
     return message.value.paying
@@ -47,7 +47,7 @@ const waiting = async (till: TestTerminal) => (await openAt(till)).map(({ orderI
 const claims = async () =>
   (await venue.keys.range('claim:', 'claim;')).kvs.map(kv => keyspace.claim.read(kv).state)
 
-it('keeps the places of a declined card for its customer, who then pays cash', async () => {
+it('keeps the places after a card is declined, and the customer then pays cash', async () => {
   const order = await begin(0)
   await south.caughtUp()
   await expect(south.selling.hold(south.seller, { ...newSale(), wanted: seats(0) })).rejects.toMatchObject({
@@ -72,7 +72,7 @@ it('keeps the places of a declined card for its customer, who then pays cash', a
   ).rejects.toMatchObject({ code: 'ORDER_IS' })
 })
 
-it('leaves a gift card beside the card, and takes only what that was to pay another way', async () => {
+it('keeps the gift card payment, and takes only the card’s share by another method', async () => {
   const key = keyspace.gift.key('GIFT1')
   const { codes } = { codes: keyspace.gift }
   await venue.keys.txn({
@@ -95,7 +95,7 @@ it('leaves a gift card beside the card, and takes only what that was to pay anot
   await north.selling.settlePayment(north.seller, { ...about(other), ...device, outcome: 'not-charged' })
 })
 
-it('finds after a restart what waits for a device, and not what was settled elsewhere meanwhile', async () => {
+it('finds pending card payments after a restart, except those since settled elsewhere', async () => {
   const [open, settled] = [await begin(0), await begin(1)]
   expect(await waiting(north)).toEqual([open.orderId, settled.orderId])
   expect(await waiting(south)).toEqual([])
@@ -124,7 +124,7 @@ it('finds after a restart what waits for a device, and not what was settled else
   await again[Symbol.asyncDispose]()
 })
 
-it('does not ask any more once a supervisor at another till has given the last word', async () => {
+it('stops prompting once a supervisor at another till has settled the payment', async () => {
   const order = await begin(0)
   await south.selling.settlePayment(south.seller, {
     ...about(order),
@@ -136,11 +136,11 @@ it('does not ask any more once a supervisor at another till has given the last w
   await expect.poll(() => waiting(north)).toEqual([])
 })
 
-describe('two friends who pay half by card each', () => {
+describe('two friends who each pay half by card', () => {
   const half = hall.adultMinor / 2
   const charged = { ...device, outcome: 'charged' as const }
 
-  it('are asked one after another, and the order is sold with the last card', async () => {
+  it('are charged in turn, and the order is sold with the last card', async () => {
     const order = await begin(0, [card(half), card(half)])
     const first = { ...about(order), ...charged }
     const between = await north.selling.settlePayment(north.seller, first)
@@ -152,7 +152,7 @@ describe('two friends who pay half by card each', () => {
       ],
     })
     expect((await auditKeyspace(venue.keys)).violations).toEqual([])
-    // A late answer about the first card, from another window, charges nothing on the second.
+    // A late result for the first card, from another window, does not affect the second.
     await expect(
       south.selling.settlePayment(south.seller, { ...first, operationId: newId() }),
     ).rejects.toMatchObject({ code: 'ORDER_IS' })
@@ -164,7 +164,7 @@ describe('two friends who pay half by card each', () => {
     expect(await claims()).toEqual(['sale'])
   })
 
-  it('keep their place when the second card is declined: only its half is due, in cash and on a third', async () => {
+  it('keep their place when the second card is declined, and pay only that half in cash and with a third card', async () => {
     const order = await begin(0, [card(half), card(half)])
     const between = await north.selling.settlePayment(north.seller, { ...about(order), ...charged })
     const all = { ...about(between), payments: cash(hall.adultMinor) }
@@ -183,7 +183,7 @@ describe('two friends who pay half by card each', () => {
     ])
   })
 
-  it('give up: what the first card paid is due back, and the place is free', async () => {
+  it('give up: the first card’s payment becomes a refund due, and the place is released', async () => {
     const order = await begin(0, [card(half), card(half)])
     const between = await north.selling.settlePayment(north.seller, { ...about(order), ...charged })
     const word = { ...about(between), ...device, outcome: 'not-charged' as const }
@@ -198,7 +198,7 @@ describe('two friends who pay half by card each', () => {
     ])
   })
 
-  it('are asked about exactly the card that is open after a crash between the two', async () => {
+  it('are prompted about only the pending card after a crash between the two payments', async () => {
     const order = await begin(0, [card(half), card(half)])
     await north.selling.settlePayment(north.seller, { ...about(order), ...charged })
     const { dataDir } = north
@@ -211,7 +211,7 @@ describe('two friends who pay half by card each', () => {
   })
 })
 
-describe('a reservation that is collected by card', () => {
+describe('a reservation paid by card on collection', () => {
   const reserved = async (forMs = 3_600_000) => {
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
@@ -221,7 +221,7 @@ describe('a reservation that is collected by card', () => {
   const collect = (till: TestTerminal, order: Order) =>
     till.selling.collect(till.seller, { ...step(order), payments: [card(hall.adultMinor)] })
 
-  it('waits for its device, at one till only, and is sold there on its word', async () => {
+  it('waits for the device at one till only, and is sold there when the device confirms', async () => {
     const order = await reserved()
     const both = await Promise.allSettled([collect(north, order), collect(south, order)])
     expect(both.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
@@ -237,7 +237,7 @@ describe('a reservation that is collected by card', () => {
     expect(sold.reservedUntil).toBeUndefined()
   })
 
-  it('does not end while its card waits, nor is it let go; it ends once nothing was charged', async () => {
+  it('cannot expire or be released while its card is pending, but expires once the card is reported as not charged', async () => {
     const order = await reserved(1_500)
     const waits = await collect(south, order)
     const letGo = { ...step(order), why: 'let-go' as const }
@@ -257,7 +257,7 @@ describe('a reservation that is collected by card', () => {
     expect(released.status).toBe('released')
   })
 
-  it('is asked about after a crash, and stays reserved where its money has to go back', async () => {
+  it('prompts the cashier after a crash, and stays reserved if the payment has to be refunded', async () => {
     const order = await reserved()
     await collect(north, order)
     const { dataDir } = north
@@ -278,7 +278,7 @@ describe('a reservation that is collected by card', () => {
   })
 })
 
-describe('a card that an exchange costs more', () => {
+describe('a card payment for the difference in an exchange', () => {
   const sold = async (slot: number) => {
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(slot) })
@@ -286,7 +286,7 @@ describe('a card that an exchange costs more', () => {
     return (await north.selling.commit(north.seller, { ...sale, payments })).order
   }
   const dearer = { amountMinor: hall.adultMinor }
-  /** One seat for two: the card is asked for the second. */
+  /** Exchanges one seat for two; the card pays for the second. */
   const exchangeOf = async (order: Order, from: number, ...to: number[]) => {
     const { basketId } = newSale()
     await north.selling.hold(north.seller, { basketId, orderId: newId(), wanted: seats(...to) })
@@ -294,7 +294,7 @@ describe('a card that an exchange costs more', () => {
     return { from: given, basketId, payments: [card(hall.adultMinor)], to: { method: 'cash' as const } }
   }
 
-  it('is on record before its device is asked, and paid by the exchange', async () => {
+  it('is recorded before it is sent to the device, and captured by the exchange', async () => {
     const order = await sold(0)
     const wanted = await exchangeOf(order, 0, 1, 2)
     const asked = await north.selling.askCard(north.seller, { ...step(order), ...dearer })
@@ -312,7 +312,7 @@ describe('a card that an exchange costs more', () => {
     expect(await waiting(north)).toEqual([])
   })
 
-  it('that was not charged leaves the order as it was', async () => {
+  it('that was not charged leaves the order unchanged', async () => {
     const order = await sold(0)
     const asked = await north.selling.askCard(north.seller, { ...step(order), ...dearer })
     const said = { ...about(asked), ...device, outcome: 'not-charged' as const }
@@ -327,7 +327,7 @@ describe('a card that an exchange costs more', () => {
     expect(exchanged.payments.map(({ status }) => status)).toEqual(['captured', 'declined', 'captured'])
   })
 
-  it('is asked about after a restart, and what it charged for nothing goes back', async () => {
+  it('prompts the cashier after a restart, and an unused charge is refunded', async () => {
     const order = await sold(0)
     const asked = await north.selling.askCard(north.seller, { ...step(order), ...dearer })
     const { dataDir } = north
@@ -347,7 +347,7 @@ describe('a card that an exchange costs more', () => {
   })
 })
 
-it('keeps a reservation under the name of who fetches it', async () => {
+it('keeps a reservation under the name of the person collecting it', async () => {
   const sale = newSale()
   await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })
   const until = new Date(Date.now() + 3_600_000).toISOString()

@@ -7,7 +7,7 @@ import { cash, newSale, seats, standing, type TestTerminal } from '../../../tool
 import { smallVenue } from '../../../tools/testing/venue'
 import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
-/* A venue that puts a fee on every ticket, and whose prices have a tax in them: 1.50 a ticket, and 23 %. */
+/* A venue with a fee of 1.50 on every ticket, and prices that include 23 % tax. */
 
 const { eventId, hall, floor } = smallVenue
 const feeMinor = 1_50
@@ -44,7 +44,7 @@ const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
 const to = { method: 'cash' as const }
 
 describe('a venue with a fee', () => {
-  it('puts it on every ticket, held or sold at once, and says how much tax is in all of it', async () => {
+  it('adds it to every ticket, held or sold directly, and reports the tax included in the total', async () => {
     const order = await sold([0, 1])
     expect(order).toMatchObject({
       fees: [{ name: 'Counter fee', amountMinor: 2 * feeMinor }],
@@ -59,7 +59,7 @@ describe('a venue with a fee', () => {
     expect(atOnce).toMatchObject({ fees: [{ amountMinor: 2 * feeMinor }], totalMinor: expectedMinor })
   })
 
-  it('sells no ticket at a fee that is another one by now', async () => {
+  it('refuses a sale if the fee has since changed', async () => {
     const expectedMinor = floor.adultMinor + feeMinor
     await charge({ perTicketMinor: 2_00, currency: 'EUR' })
     await till.caughtUp()
@@ -70,7 +70,7 @@ describe('a venue with a fee', () => {
     })
   })
 
-  it('has none in another currency', async () => {
+  it('charges no fee in another currency', async () => {
     await charge({ perTicketMinor: feeMinor, currency: 'CHF' })
     await till.caughtUp()
     expect(await sold([0])).toMatchObject({ fees: [], totalMinor: hall.adultMinor })
@@ -89,7 +89,7 @@ describe('a venue with a fee', () => {
     expect(await sold([0], ['HALF'])).toMatchObject({ totalMinor: hall.adultMinor / 2 + feeMinor })
   })
 
-  it('keeps it when tickets are given back, and gives it back when the sale is voided', async () => {
+  it('keeps it when tickets are refunded, and refunds it when the sale is voided', async () => {
     const { orderId } = await sold([0])
     const refund = (amountMinor: number) =>
       till.selling.refund(till.seller, {
@@ -107,7 +107,7 @@ describe('a venue with a fee', () => {
     expect(voided.refunds).toMatchObject([{ amountMinor: hall.adultMinor + feeMinor }])
   })
 
-  it('asks it for a ticket more, after an exchange', async () => {
+  it('charges it for an extra ticket in an exchange', async () => {
     const { orderId } = await sold([0])
     const { basketId, ...sale } = newSale()
     await till.selling.hold(till.seller, { ...sale, basketId, wanted: seats(1, 2) })
@@ -120,7 +120,7 @@ describe('a venue with a fee', () => {
     })
   })
 
-  it('gives it back for an event that the venue cancels', async () => {
+  it('refunds it when the venue cancels the event', async () => {
     const { orderId } = await sold([0, 1])
     await till.events.cancel({ username: 'ines' }, { eventId })
     await till.events.cancellations.look()

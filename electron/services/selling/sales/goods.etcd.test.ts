@@ -28,7 +28,7 @@ const sell = async (
   payments: Payments = cash(goodsMinor(goods)),
 ) => (await page.selling.sellGoods({ orderId: newId(), currency: 'EUR', goods, payments })).order
 
-it('sells goods beside tickets, each taxed by its own rule, and takes them back piece by piece', async () => {
+it('sells goods with tickets, each taxed by its own rule, and refunds them item by item', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const goods = [aProgramme, aProgramme, aGift('G1', 50_00)]
@@ -69,7 +69,7 @@ it('sells goods beside tickets, each taxed by its own rule, and takes them back 
   expect(await page.codes.gift({ code: 'G1' })).toMatchObject({ balanceMinor: 0, state: 'cancelled' })
 })
 
-it('keeps a gift card worth nothing until its order is paid, and takes it back only while it is unspent', async () => {
+it('gives a gift card no value until its order is paid, and refunds it only while it is unspent', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const byCard = () => sell(page, [aGift('G1', 20_00)], [{ method: 'card', amountMinor: 20_00 }])
@@ -98,7 +98,7 @@ it('keeps a gift card worth nothing until its order is paid, and takes it back o
   expect(await venue.figures()).toMatchObject({ heldMinor: 0, expectedMinor: 100_00 })
 })
 
-it('sells a code once, a repeated sale once, and no article at an old price', async () => {
+it('sells a code only once, treats a repeated sale as one, and refuses merchandise at an outdated price', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const other = (await venue.start()).manager
@@ -126,7 +126,7 @@ it('sells a code once, a repeated sale once, and no article at an old price', as
   await refused(sell(page, [aProgramme]), 'ARTICLE_CHANGED')
 })
 
-it('cancels what is left of a card that a manager issued with a wrong sum', async () => {
+it('cancels the remaining balance of a card that a manager issued for the wrong amount', async () => {
   await using venue = await startGoodsVenue()
   const { manager: page } = venue
   const issue = (code: string, amountMinor: number) =>
@@ -145,7 +145,7 @@ it('cancels what is left of a card that a manager issued with a wrong sum', asyn
   await refused(issue('G1', 50_00), 'CODE_TAKEN')
 })
 
-it('raises a venue without older tills with its first goods, at a cashier’s till, and not before', async () => {
+it('raises the format version only on the first sale of goods, at a cashier’s till, if there are no older tills', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   expect((await venue.cashier.system.welcome()).goods?.isRaised).toBe(true)
   await sellFor(venue.cashier, 'cash')
@@ -154,7 +154,7 @@ it('raises a venue without older tills with its first goods, at a cashier’s ti
   expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
-it('raises a venue without older tills with the first goods that are put aside, and not with a basket of tickets alone', async () => {
+it('raises the format version when goods are first parked, but not for tickets alone, if there are no older tills', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   const putAside = async (slot: number, more = {}) => {
     const { basketId } = await holdSeats(venue.cashier, slot)
@@ -166,7 +166,7 @@ it('raises a venue without older tills with the first goods that are put aside, 
   expect(await readFormatVersion(venue.keys)).toBe(releaseFormatVersion)
 })
 
-it('keeps the goods of a basket that is put aside, for whichever till recalls it', async () => {
+it('keeps the goods of a parked basket, for whichever till recalls it', async () => {
   await using venue = await startGoodsVenue()
   const { basketId } = await holdSeats(venue.cashier, 0)
   const goods = [{ ...aProgramme, name: 'Programme' }, aGift('G1', 5_00)]
@@ -193,7 +193,7 @@ it('keeps the goods of a basket that is put aside, for whichever till recalls it
   expect((await other.baskets.recall(last)).goods).toBeUndefined()
 })
 
-it('keeps the vouchers, buyer and language of a basket that is put aside', async () => {
+it('keeps the vouchers, buyer and language of a parked basket', async () => {
   await using venue = await startGoodsVenue()
   const { cashier } = venue
   const { basketId } = await holdSeats(cashier, 0)
@@ -212,7 +212,7 @@ it('keeps the vouchers, buyer and language of a basket that is put aside', async
   })
 })
 
-it('sells no goods beside an older till until the venue is raised, and stores plain orders as it reads them', async () => {
+it('sells no goods alongside an older till until the format version is raised, and stores plain orders in the old format', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   const { manager: page } = venue
   await enrolOlderTill(venue.keys)

@@ -10,7 +10,7 @@ import { giftMade } from '../changes/sold-gifts'
 import type { Other } from '../changes/step-plan'
 
 /**
- * The goods of a new order, and the writes that make its gift cards in the same transaction.
+ * The goods of a new order, and the writes that create its gift cards in the same transaction.
  * @throws Refusal `ARTICLE_CHANGED`, `CODE_TAKEN`, `ONE_CURRENCY`, `LIMIT_EXCEEDED`
  */
 export async function goodsOf(

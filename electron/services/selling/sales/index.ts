@@ -22,7 +22,7 @@ import { splitReservation } from './split-reservation'
 
 /**
  * Turns places into orders.
- * @throws Refusal `APPROVAL_NEEDED` for comps without a supervisor's yes, `PRICE_NOT_MET` for too few tickets at a price
+ * @throws Refusal `APPROVAL_NEEDED` for comps without supervisor approval, `PRICE_NOT_MET` for too few tickets at a price
  */
 export interface SalesService
   extends Service<
@@ -31,17 +31,17 @@ export interface SalesService
       Approved
     >,
     Service<'orders', 'splitReservation', Approved> {
-  /** Sells a basket whose money was taken elsewhere, which may also be a transfer. */
+  /** Sells a basket that was paid for elsewhere, possibly by transfer. */
   commitPaid(
     by: Approved,
     input: Omit<Input<'selling', 'commit'>, 'payments'> & { payments: readonly CollectionTender[] },
   ): Promise<SaleReceipt>
-  /** Makes a basket of free tickets the order of a guest who is not there. Nothing is printed. */
+  /** Turns a basket of free tickets into an order for a guest who is not present. Nothing is printed. */
   giveToGuest(
     by: Approved,
     input: { basketId: string; orderId: string; name: string; host: string },
   ): Promise<SaleReceipt>
-  /** Books a ticket that was sold on paper. */
+  /** Records the sale of a manual ticket. */
   sellManualTicket(seller: Approved, sale: ManualTicketSale): Promise<SaleReceipt>
   /** A sale's definite outcome: the order, or undefined once it can never be made. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
@@ -57,7 +57,10 @@ export function createSales(options: SalesOptions): SalesService {
     return receiptOf(order)
   }
 
-  /** Reads what an order needs beside its tickets, and checks its payments. It is asked again when one of those keys moved. */
+  /**
+   * Reads everything an order needs besides its tickets, and validates its payments. Called again if any of those keys
+   * changes.
+   */
   const besides = async (
     {
       orderId,
@@ -76,7 +79,7 @@ export function createSales(options: SalesOptions): SalesService {
     return { discounts, goods, charges, others: [...others, ...gifts, ...spent] }
   }
 
-  /** Makes the order of a basket. The same order asked for with another basket is refused: it was made already. */
+  /** Creates the order for a basket. Requesting an existing order with a different basket is refused. */
   const makeOrderOf = (
     seller: Approved,
     input: Omit<Input<'selling', 'commit'>, 'payments'>,
@@ -93,7 +96,7 @@ export function createSales(options: SalesOptions): SalesService {
             const what = { lines, currency, startedAt, buyer, language, collector, making }
             let beside = await besides(input, what)
             if (seller.recordGuest) {
-              // Comps are refused before the guest has a record.
+              // Refuse unapproved comps before creating the customer's record.
               approvalOf(seller, actionOf(making), { comps: compsIn(lines) })
               what.buyer = await seller.recordGuest()
             }
@@ -102,7 +105,8 @@ export function createSales(options: SalesOptions): SalesService {
               plan: page =>
                 commitTxn(options, page, saleOf(options, seller, orderId, { ...what, ...beside }), basket),
               async refused([basketKv]) {
-                // The order and the ledger are unchanged. If the basket changed, no copy of this try can still succeed.
+                // The order and the sequences are unchanged. If the basket has changed, no copy of this attempt can still
+                // succeed.
                 if ((basketKv?.modRevision ?? 0) !== basket.modRevision)
                   return { refusal: baskets.adopt(basket, basketKv), copiesAreDead: true }
                 beside = await besides(input, what)
@@ -195,7 +199,7 @@ const paying = (payments: readonly CollectionTender[]): Making => ({
   payments,
 })
 
-/** Whether an order was made of exactly these tickets, whatever was exchanged for them or cancelled since. */
+/** Whether an order was created with exactly these tickets, regardless of later exchanges or cancellations. */
 function isOf(order: Order, lines: readonly Place[]): boolean {
   const made = [
     ...order.lines,

@@ -13,15 +13,15 @@ import { readBack } from '../places/conflicts'
 import { sendUntilAnswered, unlessFull } from '../send'
 import { type SaleTxn, tombstoneTxn } from './order-transactions'
 
-/** One way of making an order: its transaction on the latest ledger, and what its refusal means. */
+/** One way of creating an order: how to build its transaction from the latest sequences, and how to interpret a failure. */
 export interface OrderPlan {
-  /** What changes hands. The cashier sees this if the sale is interrupted. */
+  /** The tickets and money involved. The cashier sees this if the sale is interrupted. */
   deal: SaleSummary
   plan(latest: SequencesSnapshot): SaleTxn | Promise<SaleTxn>
   /**
-   * Looks at what the refused transaction read after order and ledger. Returns undefined to plan again.
-   * `copiesAreDead`: the refusal itself proves that no earlier copy can be carried out any more.
-   * @param doubtful whether an earlier copy had no answer
+   * Examines the values that the failed transaction read back after the order and the sequences. Returns undefined to
+   * replan. `copiesAreDead` means that the failure itself proves that no earlier copy can still be applied.
+   * @param outcomeUnknown whether an earlier copy went unanswered
    */
   refused(
     read: (KeyValue | undefined)[],
@@ -31,19 +31,19 @@ export interface OrderPlan {
 
 export interface OrderMaker {
   /**
-   * A retry with the same order id, during or after the sale, is the same sale.
-   * @throws Refusal `ORDER_EXISTS` if the order exists and `isSame` says that it differs from this request
+   * Idempotent by order id: a retry during or after the sale does not repeat it.
+   * @throws Refusal `ORDER_EXISTS` if the order exists and `isSame` returns false for it
    */
   once(orderId: string, make: () => Promise<Order>, isSame: (order: Order) => boolean): Promise<Order>
-  /** Makes the order. `plan` is called for each try; what it throws ends the sale. */
+  /** Creates the order. `plan` is called for each attempt; if it throws, the sale fails. */
   make(orderId: string, plan: () => OrderPlan): Promise<Order>
-  /** The order, or undefined once a tombstone says that it can never be made. */
+  /** The order, or undefined once a tombstone guarantees that it can never be created. */
   settle(orderId: string): Promise<Order | undefined>
 }
 
-/** How long a sale whose answer is missing is sent again before the page is told that its outcome is unknown. */
+/** How long an unanswered sale is resent before its outcome is reported to the page as unknown. */
 const resendForMs = 8_000
-/** How often a sale is planned again: others were faster, or the ledger moved. */
+/** Maximum attempts to plan a sale when it loses a race or the terminal's sequences change. */
 const planTries = 12
 
 interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'auditLog' | 'log'> {
@@ -53,14 +53,14 @@ interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' |
 }
 
 /**
- * Makes orders so that each is made at most once and none is lost. Its three rules: an id is in the journal before its
- * first message; a message without an answer may be carried out at any time; so "not made" is reported only when no
- * message is in flight, when a compared key has changed, or after a tombstone.
+ * Creates each order at most once, without losing any. An id is written to the journal before its first message is sent.
+ * An unanswered message may be applied at any time, so "not made" is reported only when no message is in flight, when a
+ * compared key has changed, or after a tombstone.
  */
 export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   const { connection, terminalId, clock, auditLog, journal, requireSettled, log } = options
   const running = new Map<string, Promise<Order>>()
-  /** Orders with a message that had no answer. */
+  /** Orders with an unanswered message. */
   const outcomeUnknown = new Set<string>()
 
   const send = (orderId: string, txn: SaleTxn['txn']) =>
@@ -72,7 +72,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       )
     })
 
-  /** One try. @returns the order, or undefined to plan again. */
+  /** One attempt. @returns the order, or undefined to replan. */
   const attempt = async (
     orderId: string,
     { plan, refused }: OrderPlan,
@@ -80,7 +80,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   ): Promise<Order | undefined> => {
     const latest = await auditLog.latest()
     const planned = await plan(latest)
-    // The transaction may move the ledger, so distrust the cached ledger until an answer confirms it.
+    // The transaction may advance the sequences, so invalidate the cached copy until a response confirms them.
     auditLog.forget()
     const isOutcomeUnknown = outcomeWasUnknown || outcomeUnknown.has(orderId)
     const result = await unlessFull(send(orderId, planned.txn), isOutcomeUnknown)
@@ -103,7 +103,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       throw new Refusal('ORDER_ABANDONED', { orderId })
     }
     if ((sequencesKv?.modRevision ?? 0) !== latest.modRevision) {
-      // Every copy of this plan compares the ledger as it was: none can be carried out any more.
+      // Every copy of this plan compares the old sequences, so none can be applied now.
       outcomeUnknown.delete(orderId)
       return undefined
     }
@@ -116,7 +116,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
 
   /** Writes the tombstone, or finds the order. */
   const bury = async (orderId: string): Promise<Order | undefined> => {
-    // A tombstone may be sent any number of times: the second copy finds the first.
+    // Writing a tombstone is idempotent: a second copy finds the first.
     const txn = tombstoneTxn(orderId, terminalId, instantOf(clock))
     const result = await sendUntilAnswered(connection, clock, txn, resendForMs)
     const [kv] = result.succeeded ? [] : readBack(result.results)
@@ -130,7 +130,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     return undefined
   }
 
-  /** `make` may refuse before sending, while a copy of an earlier try can still arrive. Writes a tombstone then. */
+  /** `make` may refuse before sending, while a copy of an earlier attempt can still arrive. In that case, write a tombstone. */
   const orCertainly = async (orderId: string, make: () => Promise<Order>): Promise<Order> => {
     try {
       return await make()
@@ -164,7 +164,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     },
 
     async make(orderId, plan) {
-      // A copy of an earlier try did not compare what this one compares.
+      // A copy from an earlier attempt may have had different compares from this one.
       const outcomeWasUnknown = outcomeUnknown.has(orderId) || journal.open.has(orderId)
       try {
         for (let tries = 0; tries < planTries; tries++) {
@@ -183,7 +183,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
           throw error
         }
         if (!(error instanceof Refusal)) throw error
-        // This try was refused, but an earlier copy may still arrive. Only a tombstone makes the refusal final.
+        // This attempt was refused, but an earlier copy may still arrive. Only a tombstone makes the refusal final.
         return (await bury(orderId)) ?? notMade(orderId, error)
       }
     },

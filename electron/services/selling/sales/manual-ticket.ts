@@ -15,29 +15,29 @@ import type { OrderMaker } from './make-order'
 import { commitTxn, type Making } from './order-transactions'
 import { priced, type SalesOptions, saleOf } from './sale'
 
-/** A ticket that was sold on paper. Its functions are called again after each conflict. */
+/** The sale of a manual ticket. Its callbacks are called again after each conflict. */
 export interface ManualTicketSale {
   orderId: string
   blank: number
   method: 'cash' | 'card'
-  /** What was taken instead of the price, with the fee. It needs an approval. */
+  /** The amount actually taken, including the fee, if it differs from the price. Requires approval. */
   paid?: { minor: number; reason: string } | undefined
-  /** The order goes by this name, such as `Blank 101`. */
+  /** The order's display name, such as `Manual ticket 101`. */
   name?: string
-  /** The start on its paper, if the performance has been postponed since. */
+  /** The start time written on the ticket, if the performance has since been postponed. */
   soldFor?: string | undefined
-  /** What the books call the money if the place cannot be had. */
+  /** The name under which the money is recorded if the place is unavailable. */
   clashName: string
-  /** The order's note then, because no ticket names the performance and the seat. */
+  /** The order's note in that case, since there is no ticket to identify the performance and the seat. */
   doubleSaleNote?(line: TicketLine): string
   wanted(): PlaceSelection & { pick: 'slot' }
-  /** The key that keeps the blank from being booked twice. It may refuse. */
+  /** The key that prevents the manual ticket from being entered twice. May throw a refusal. */
   mark(line: TicketLine): Promise<Other>
 }
 
 /**
- * The sale has happened, so the end of sales does not stop it. It takes its place if that is free and the event is not
- * cancelled. Otherwise the order has the same money as an article, and no ticket.
+ * The sale has already happened, so it is accepted even after sales have closed. It claims its place if that is available
+ * and the event is not cancelled. Otherwise the order records the same amount as a merchandise item, with no ticket.
  */
 export function sellManualTicket(
   options: SalesOptions,
@@ -62,7 +62,7 @@ export function sellManualTicket(
   return orders.once(orderId, make, order => order.blank === manualTicket)
 }
 
-/** The audit trail says who agreed to each price that is not a listed one. */
+/** Records in the audit trail who approved an unlisted price. */
 async function recordOtherPrice(
   { auditLog }: SalesOptions,
   seller: Approved,
@@ -77,7 +77,7 @@ async function recordOtherPrice(
   await auditLog.administerInTurn({ operationId, compare: [], success: [], entry })
 }
 
-/** The ticket at the price that makes the sum which was taken. */
+/** The ticket, repriced so that the total matches the amount taken. */
 function atPaidSum(
   options: SalesOptions,
   seller: Approved,
@@ -101,7 +101,7 @@ async function bookingOf(options: SalesOptions, seller: Approved, sale: ManualTi
   const claims = [line, ...rivalsOf(replica.state, line)].map(claimKey)
   const taken = [...(await readKeys(connection, claims)).values()]
   if (taken.length > 0) {
-    // Another standing place will do, once the replica knows that this one has gone.
+    // Any other standing place will do, once the replica shows this one as taken.
     await replica.reached(Math.max(...taken.map(kv => kv.modRevision)))
     if (sale.wanted().slot !== line.slot) return bookingOf(options, seller, sale)
   }

@@ -3,12 +3,15 @@ import { openCard } from '#shared/orders/order-rules'
 import { keyspace } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 
-/** Orders that wait for the final answer of this terminal's card device. */
+/** Orders awaiting a final result from this terminal's card device. */
 export interface OpenPayments {
   list(): Order[]
   /** Updates the list after this terminal carried out a step on the order. */
   note(order: Order): void
-  /** Finds the open payments of an earlier run. The ledger names the orders; the cluster has their current state. */
+  /**
+   * Finds the open payments from an earlier run. The terminal's sequences list the orders; the cluster has their current
+   * state.
+   */
   find(): Promise<void>
   close(): void
 }
@@ -46,7 +49,7 @@ export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
   const stopWatching = replica.onChange(({ anew, orders }) => {
     for (const orderId of open.keys())
       if (anew || orders.has(keyspace.order.key(orderId)))
-        // If the read fails, the cashier is still asked, and the order's state at that time decides.
+        // If the read fails, the cashier is still prompted, and the outcome depends on the order's state at that time.
         lookAgain(orderId).catch(() => {})
   })
 

@@ -21,13 +21,13 @@ import { type PostingOptions, posted, shiftFor } from '../posting'
 type OrderPostingOptions = PostingOptions & { auditLog: AuditLog }
 
 /*
- * The transactions that make an order, as values. Each compares the order as absent, the ledger whose numbers it takes,
- * and whoever owned the places before.
+ * Builds the transactions that create an order. Each checks that the order is absent, and compares the sequences that
+ * supply its numbers and the previous owner of the places.
  */
 
 /**
- * The kind of order to make. `sold` is paid at once. `reserved` waits for its customer until a set time, or for an
- * invoice's payment. `paying` waits for a card device's final answer, and never frees its places by itself.
+ * The kind of order to create. `sold` is paid immediately. `reserved` is held for its customer until a set time, or until
+ * an invoice is paid. `paying` awaits a card device's final result, and never releases its places automatically.
  */
 export type Making =
   | {
@@ -41,7 +41,7 @@ export type Making =
       until: string
       customerName?: string | undefined
       customerPhone?: string | undefined
-      /** For tickets that are split off a reservation: what they keep of it. */
+      /** For tickets split off from a reservation: the fields they inherit from it. */
       keeps?: Pick<Order, 'splitFrom' | 'note' | 'fees' | 'taxes' | 'totalMinor' | 'elsewhere'>
     }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
@@ -69,16 +69,16 @@ export interface SaleDetails {
   discounts: Order['discounts']
   /** The venue's fee, tax and cash rounding. */
   charges: Charges
-  /** Keys beside order, ledger and basket that the transaction compares and writes: gift cards, vouchers. */
+  /** Other keys that the transaction compares and writes, besides the order, sequences and basket: gift cards and vouchers. */
   others: readonly Other[]
 }
 
 const actions = { sold: 'sale', paying: 'payment-begun', reserved: 'reservation' } as const
 
-/** What the audit trail calls the making of an order. */
+/** The audit action for creating an order. */
 export const actionOf = (making: Making) => ('invoice' in making ? 'invoice-issued' : actions[making.status])
 
-/** What the audit trail says of a new order. The search for names learns from it which sales have one. */
+/** The audit detail for a new order. The name search uses it to find out which sales have a name. */
 export const saleDetail = ({
   number,
   totalMinor,
@@ -97,7 +97,7 @@ export const saleDetail = ({
   ...(manualTicket && { blank: manualTicket }),
 })
 
-/** The order that `sale` becomes with the next numbers of the ledger, and the ledger after it. */
+/** Builds the order for `sale` with the terminal's next numbers, and returns it with the updated sequences. */
 export function numbered(sale: SaleDetails, sequences: Sequences): { order: Order; sequences: Sequences } {
   const { orderId, terminalId, seller, sellerName, buyer, startedAt, at, currency, making } = sale
   const lastReceipt = sequences.lastReceipt + (making.status === 'sold' ? 1 : 0)
@@ -183,14 +183,17 @@ function saleOps(
   return { order, sequences, ops: [...texts, put(key, keyspace.order.encode(order)), ...others, ...ops] }
 }
 
-/** A transaction that makes an order. */
+/** A transaction that creates an order. */
 export interface SaleTxn {
   txn: Txn
-  /** The order and the new ledger, given the transaction's result; undefined if it was refused. */
+  /** The order and the updated sequences, given the transaction's result; undefined if it failed. */
   made(result: TxnResult): { order: Order; sequences: Sequences } | undefined
 }
 
-/** Makes a basket an order; goods alone have no basket. Reads back when refused: order, ledger, basket, others. */
+/**
+ * Turns a basket into an order; a sale of goods alone has no basket. On failure it reads back the order, sequences,
+ * basket and others.
+ */
 export function commitTxn(
   options: OrderPostingOptions,
   latest: SequencesSnapshot,
@@ -213,12 +216,12 @@ export function commitTxn(
   return { txn, made: ({ succeeded }) => (succeeded ? made : undefined) }
 }
 
-/** A sale of free places. Also gives the requested places, and the alternative that a result took. */
+/** A sale of available places. Also exposes the requested places, and which alternative was taken. */
 export type SellOneOf = SaleTxn & Pick<OneOf, 'asked' | 'taken'>
 
 /**
- * Sells the first of `alternatives` that is free in one step; all cost the same. Reads back when refused: order,
- * ledger, ticket types, others, claims of `asked`, in this order.
+ * Sells the first available of `alternatives`, which all cost the same, in one step. On failure it reads back the order,
+ * sequences, ticket types, others and the claims of `asked`, in that order.
  */
 export function sellAtOnceTxn(
   options: OrderPostingOptions,
@@ -260,7 +263,7 @@ function memoized<T>(make: () => T): () => T {
   }
 }
 
-/** Gives an order up: no copy of its commit, however late, can make it any more. Reads back when refused: the order. */
+/** Abandons an order, so that no copy of its commit can create it, however late. On failure it reads back the order. */
 export function tombstoneTxn(orderId: string, terminalId: string, at: string): Txn {
   const key = keyspace.order.key(orderId)
   return {

@@ -53,7 +53,7 @@ export function saleOf(
     at: instantOf(clock),
     ...approvalOf(seller, actionOf(what.making), { comps: compsIn(what.lines) }),
     ...what,
-    // A till of 0.10.0 would not keep that entry up to date, and its audit would object to it.
+    // A till on 0.10.0 would not keep that entry up to date, and its audit would report an error.
     isListedWithoutEvent:
       what.lines.length === 0 && what.buyer !== undefined && reaches(replica.state, formatVersions.changes),
   }
@@ -70,6 +70,6 @@ export const priced = ({ replica }: SalesOptions, tickets: PricedOrder & Pick<Or
   return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }
 }
 
-/** A gift card is debited at once, so that nobody else spends it while a card payment is pending. */
+/** A gift card is debited immediately, so that it cannot be spent elsewhere while a card payment is pending. */
 export const spend = ({ connection }: SalesOptions, making: Making, currency: string) =>
   making.status === 'reserved' ? Promise.resolve([]) : giftsSpent(connection, making.payments, currency)

@@ -6,7 +6,7 @@ import type { Op } from '../../../cluster/etcd/model'
 import { put, remove } from '../../../cluster/etcd/txn'
 import { keyspace, oldCodePrefix } from '../../../data/keyspace'
 
-/** A party's one barcode stays with those who have yet to pay. The others get tickets of the venue. */
+/** A party's shared barcode stays with the members who have yet to pay. The others get the venue's own tickets. */
 function withPartyCodesKept(
   tickets: readonly OldTicket[],
   isGoing: (own: OldTicket) => boolean,
@@ -24,7 +24,10 @@ function withPartyCodesKept(
   return all
 }
 
-/** When an imported reservation is split, each old barcode goes with its ticket. Its old number finds both parts. */
+/**
+ * When an imported reservation is split, each old barcode follows its ticket. Searching for the old order number finds
+ * both parts.
+ */
 export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   { orderId, elsewhere }: Order,
   stays: Order,
@@ -35,7 +38,7 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   const isGoing = (ticket: OldTicket) => !ticket.isCancelled && goes.lines.some(line => isSamePlace(line, ticket))
   const all = withPartyCodesKept(elsewhere.tickets, isGoing)
   const going = all.filter(isGoing)
-  // The old order goes on listing them, so that a later file does not bring them again.
+  // The old order still lists them, so that a later import does not add them again.
   const tickets = all.map(ticket => (going.includes(ticket) ? { ...ticket, code: undefined, isSplitOff: true } : ticket))
   const prefixesOf = (those: typeof tickets) =>
     new Set(

@@ -19,8 +19,8 @@ import type { SalesOptions } from './sale'
 import { withOldCodes } from './split-old-codes'
 
 /**
- * Makes a new reservation of some tickets of another one. It is made as any order is, so it has a number and an audit
- * record. The same transaction compares and rewrites the old reservation, so no place is ever free.
+ * Splits some tickets off into a new reservation. It is created like any other order, so it has a number and an audit
+ * record. The same transaction compares and rewrites the old reservation, so no place ever becomes available.
  */
 export function splitReservation(
   options: SalesOptions,
@@ -72,7 +72,7 @@ export function splitReservation(
             operations: [...whole.operations, newOrderId],
             steps: [...(whole.steps ?? []), step],
           }
-          // The new order writes these claims anew.
+          // The new order rewrites these claims.
           const taken = claimsOf({ ...whole, lines })
           const changed = opsOf(whole, after).filter(op => op.op !== 'delete' || !taken.has(op.key))
           const sale: SaleDetails = {
@@ -113,9 +113,9 @@ export function splitReservation(
 const dayMs = 86_400_000
 
 /**
- * The end of the new reservation. With a deposit the old one does not expire. The new one has no deposit and must have an
- * end, so it gets the start of its first performance. If that has begun or lasts for days, it gets the performance's end. A renewal keeps
- * its deadline, unless that has passed.
+ * The new reservation's deadline. A reservation with a deposit does not expire, but the new one has no deposit and needs
+ * a deadline, so it gets the start of its first performance. If that performance has begun or lasts for days, its end is
+ * used instead. A renewal keeps its deadline, unless that has passed.
  */
 function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine[], nowMs: number): string {
   const { reservedUntil = whole.startedAt } = whole

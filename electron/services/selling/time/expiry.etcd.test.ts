@@ -14,14 +14,14 @@ const by = { username: 'ines' }
 const hourMs = 3_600_000
 
 const venue = venueForEachTest({ audited: false })
-/** How much later it is, on every clock, than when the test began. */
+/** The simulated time elapsed on every clock since the test began. */
 let passedMs: number
 
 beforeEach(async () => {
   passedMs = 0
 })
 
-/** A till whose clock is `aheadMs` ahead of everybody's. */
+/** A till whose clock is `aheadMs` ahead of all the others. */
 const start = (id: string, aheadMs = 0) =>
   venue.start(id, {
     clock: { ...systemClock, now: () => Date.now() + passedMs + aheadMs },
@@ -32,7 +32,7 @@ const eventOverMs = 8 * 24 * hourMs
 
 const fromNow = (ms: number) => new Date(Date.now() + passedMs + ms).toISOString()
 
-/** Says, as its heartbeat does, that a terminal is there and what its clock shows. */
+/** Publishes a terminal's presence and clock time, as its heartbeat does. */
 const beat = (terminalId: string, aheadMs = 0) =>
   venue.keys.txn({
     compare: [],
@@ -75,8 +75,8 @@ const look = async (...tills: TestTerminal[]) => {
   await Promise.all(tills.map(till => till.expiry.look()))
 }
 
-describe('what has an end', () => {
-  it('row 34: what has expired is released by one of all terminals that see it, once', async () => {
+describe('a block or reservation with a deadline', () => {
+  it('row 34: is released exactly once after expiry, however many terminals see it', async () => {
     await using north = await start('T01')
     await using south = await start('T02')
     await using east = await start('T03')
@@ -87,7 +87,7 @@ describe('what has an end', () => {
 
     passedMs = hourMs
     await look(north, south, east)
-    // Somebody may still come for what was reserved: that is kept until the event is over, or a till needs it.
+    // The customer may still come, so a reservation is kept until the event is over or a till needs its places.
     expect([await claimOf(0), await claimOf(4), await claimOf(7)]).toEqual([
       undefined,
       undefined,
@@ -106,7 +106,7 @@ describe('what has an end', () => {
     expect([north.replica.state.timedBlocks.size, north.replica.state.reservations.size]).toEqual([0, 0])
   })
 
-  it('stays reserved while its festival still runs', async () => {
+  it('stays reserved while its festival is still running', async () => {
     const [kv] = await venue.all(keyspace.event.key(eventId))
     if (!kv) throw new Error('the small house has an event')
     const festival = { ...keyspace.event.read(kv), end: fromNow(2 * eventOverMs) }
@@ -118,13 +118,13 @@ describe('what has an end', () => {
     expect(await claimOf(3)).toBe('reservation')
   })
 
-  it('is released by the timer, without anybody asking', async () => {
+  it('is released automatically by the timer', async () => {
     await using north = await start('T01')
     await block(north, fromNow(200))
     await expect.poll(() => claimOf(0)).toBeUndefined()
   })
 
-  it('is known to a terminal that starts later', async () => {
+  it('is picked up by a terminal that starts later', async () => {
     await using north = await start('T01')
     await reserve(north, fromNow(hourMs), 3)
     await block(north, fromNow(hourMs))
@@ -135,7 +135,7 @@ describe('what has an end', () => {
     expect([await claimOf(0), await claimOf(3)]).toEqual([undefined, undefined])
   })
 
-  it('is not released where it was given another end in the meantime', async () => {
+  it('is not released if its deadline has since changed', async () => {
     await using north = await start('T01')
     const until = fromNow(hourMs)
     const orderId = await reserve(north, until, 3)
@@ -170,7 +170,7 @@ describe('a terminal whose clock is off', () => {
     expect([await claimOf(0), await claimOf(3)]).toEqual(['block', 'reservation'])
   })
 
-  it('by an hour behind keeps what has ended as long as it is there, and no longer', async () => {
+  it('by an hour behind delays expiry only while that terminal is present', async () => {
     await using north = await start('T01')
     await using slow = await start('T02', -hourMs)
     await Promise.all([beat('T01', hourMs), beat('T02', -hourMs)])
@@ -184,7 +184,7 @@ describe('a terminal whose clock is off', () => {
     expect([await claimOf(0), await north.selling.overdue.list()]).toMatchObject([undefined, [{ orderId }]])
   })
 
-  it('makes the slowest clock the one that counts', () => {
+  it('makes expiry follow the slowest clock', () => {
     const at = Date.parse('2031-05-01T20:00:00Z')
     const shows = (...clocks: string[]) => new Map(clocks.map((clock, n) => [`T0${n}`, { clock, beat: 1 }]))
     expect(slowestClockMs(shows(), at)).toBe(at)

@@ -23,7 +23,7 @@ export function keepTime(options: KeepTimeOptions): BackgroundJob {
   const { replica, clock, terminalId, selling } = options
   let seenReturning: string[] = []
   async function work() {
-    // A place waits for one look: while a journal is replayed, the sale of a lent place follows a moment later.
+    // Defer each place by one run, because during a journal replay the sale of a lent place arrives a moment later.
     await putBackLent(options, seenReturning)
     seenReturning = [...replica.state.returning.keys()]
     const { timedBlocks, presences, inventories } = replica.state
@@ -45,7 +45,7 @@ export function keepTime(options: KeepTimeOptions): BackgroundJob {
   return backgroundJob(options, { name: 'expiry', does: 'release expired items', everyMs, work })
 }
 
-/** Another till was faster, or the block has changed. The next look sees its current state. */
+/** Another till won the race, or the block has changed. The next run will see its current state. */
 function unlessRefused(error: unknown): void {
   if (!isRefusal(error)) throw error
 }

@@ -10,7 +10,7 @@ import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const hourMs = 3_600_000
 const venue = venueForEachTest({ floor: 6 })
-/** How much later it is, on every clock, than when the test began. */
+/** The simulated time elapsed on every clock since the test began. */
 let passedMs: number
 
 beforeEach(() => {
@@ -27,7 +27,7 @@ async function reserve(till: TestTerminal, customerName: string, wanted: PlaceSe
   return { orderId: sale.orderId, until, customerName }
 }
 
-/** Holds the places, and returns whose reservations were released for them. */
+/** Holds the places, and returns the reservations that were released for them. */
 async function hold(till: TestTerminal, wanted: PlaceSelection[]) {
   const released: Released[] = []
   await till.caughtUp()
@@ -43,28 +43,28 @@ const best = (count: number): PlaceSelection[] => {
   return [{ pick: 'best', eventId, count, ticketType: hall.ticketType, priceType: 'adult' }]
 }
 
-it('keeps a seat for who reserved it until its time is over, and then until somebody clicks it', async () => {
+it('keeps a reserved seat until the deadline, and after that until a cashier selects it', async () => {
   const north = await start('T01')
   const south = await start('T02')
   const { until } = await reserve(north, 'Brennan', seats(3, 4))
   expect(await hold(south, seats(3))).toEqual({ held: 'SEAT_TAKEN', released: [] })
 
   passedMs = 2 * hourMs
-  // Other seats are free, so the reservation stays.
+  // Other seats are available, so the reservation is kept.
   expect(await hold(south, best(2))).toEqual({ held: 2, released: [] })
   const released: Released[] = []
   await south.selling.hold(south.seller, { ...newSale(), wanted: seats(3) }, basket => released.push(basket))
   expect(released).toMatchObject([{ name: 'Brennan', until }])
 })
 
-it('does not take a customer’s id for the name of a reservation that it releases', async () => {
+it('does not use a customer’s id as the name of a reservation that it releases', async () => {
   const north = await start('T01')
   await buyingAt(north).reserve(3, { buyer: await newCustomerAt(north, { name: 'Zoë Quist' }) })
   passedMs = 25 * hourMs
   expect(await hold(north, seats(3))).toEqual({ held: 1, released: [undefined] })
 })
 
-it('can still be picked up as long as nobody needed its places', async () => {
+it('can still be collected as long as its places have not been needed', async () => {
   const north = await start('T01')
   const { orderId } = await reserve(north, 'Brennan', seats(3))
   passedMs = 2 * hourMs
@@ -75,7 +75,7 @@ it('can still be picked up as long as nobody needed its places', async () => {
   expect(await hold(north, seats(3))).toEqual({ held: 'SEAT_TAKEN', released: [] })
 })
 
-it('lets no more go than the last places that are asked for, the one that ended first', async () => {
+it('releases only as many as the request needs, earliest deadline first', async () => {
   const north = await start('T01')
   await reserve(north, 'Adeyemi', standing(2))
   await reserve(north, 'Brennan', standing(2))
@@ -87,7 +87,7 @@ it('lets no more go than the last places that are asked for, the one that ended 
   expect(await hold(north, standing(3))).toEqual({ held: 3, released: ['Brennan'] })
 })
 
-it('gives the best seats of a hall that is full but for overdue reservations', async () => {
+it('gives best available seats in a hall that is full except for overdue reservations', async () => {
   const north = await start('T01')
   await reserve(north, 'Brennan', seats(3, 4, 5))
   expect(await hold(north, best(17))).toMatchObject({ held: 17 })
@@ -96,7 +96,7 @@ it('gives the best seats of a hall that is full but for overdue reservations', a
   expect(await hold(north, best(2))).toEqual({ held: 2, released: ['Brennan'] })
 })
 
-it('is let go once when two tills need it in the same moment', async () => {
+it('is released once when two tills need it concurrently', async () => {
   const [north, south] = [await start('T01'), await start('T02')]
   await reserve(north, 'Brennan', seats(3))
   passedMs = 2 * hourMs

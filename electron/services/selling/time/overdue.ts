@@ -12,13 +12,13 @@ import type { OrderChanges } from '../changes'
 import { placesWanted } from '../places/sold-out'
 import type { Seller } from '../seller'
 
-/** A reservation whose time is over. It can still be picked up: its places are kept until a till needs them. */
+/** A reservation that is past its deadline. It can still be collected, because its places are kept until a till needs them. */
 export type OverdueOrder = Order & { reservedUntil: string }
 
 export interface Overdue {
-  /** The reservations that are overdue on every clock, the earliest end first. One with a deposit never is. */
+  /** The reservations that are overdue on every clock, earliest deadline first. A reservation with a deposit is never overdue. */
   list(): Promise<OverdueOrder[]>
-  /** Those of them whose places can go to others, because no door has let their people in. */
+  /** The overdue reservations whose places can be resold, because none of their tickets has been admitted at a door. */
   noShows(): Promise<OverdueOrder[]>
   /** Releases a reservation. @returns whether it could still be released */
   release(by: Seller, order: OverdueOrder): Promise<boolean>
@@ -34,7 +34,7 @@ export interface Overdue {
   ): Promise<T>
 }
 
-/** How often to try when other tills take the released places first. */
+/** Maximum attempts when other tills take the released places first. */
 const triesAtMost = 3
 const readAtOnce = 20
 
@@ -44,7 +44,7 @@ interface OverdueOptions extends Uses<'connection' | 'replica' | 'clock'> {
 
 export function createOverdue(options: OverdueOptions): Overdue {
   const { connection, replica, clock, releaseReservation } = options
-  /** Orders as they were read, by key; each is read again when the replica has heard of another revision. */
+  /** Cached orders by key. Each is reread when the replica shows a different revision. */
   const read = new Map<string, { modRevision: number | undefined; order: Order | undefined }>()
 
   const readOrder = async (key: string, modRevision: number | undefined): Promise<void> => {
@@ -60,7 +60,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
     const isOver = (until: string) => Date.parse(until) <= nowMs
     // A locked reservation may have been paid.
     const locks = locksIn(replica.state)
-    // For some reservations the replica knows only the claims, and not the end.
+    // For some reservations the replica has only the claims, not the deadline.
     const perhaps = [...reservations].filter(
       ([key, known]) => !locks.has(key) && (!known || isOver(known.until)),
     )
@@ -88,7 +88,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
   }
 
   const release = async (by: Seller, { orderId, reservedUntil: until }: OverdueOrder): Promise<boolean> => {
-    // The same step at every terminal: the second one finds it done.
+    // Every terminal derives the same step id, so the second one finds the step already done.
     const operationId = `expired.${orderId}.${Date.parse(until)}`
     try {
       await releaseReservation(
@@ -97,7 +97,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
       )
       return true
     } catch (error) {
-      // Picked up, extended or let go in the meantime.
+      // Collected, extended or released in the meantime.
       if (isRefusal(error)) return false
       throw error
     }
@@ -157,7 +157,7 @@ function countOf(wanted: readonly PlaceSelection[], { data }: Refusal<'SOLD_OUT'
   }, 0)
 }
 
-/** These reservations' places at one event, each with the customer's name and the reservation's end. */
+/** These reservations' places at one event, each with the customer's name and the reservation's deadline. */
 export const placesAt = (eventId: string, overdue: Awaited<ReturnType<Overdue['list']>>): OverduePlace[] =>
   overdue.flatMap(({ lines, customerName: name, reservedUntil: until }) =>
     lines

@@ -13,19 +13,19 @@ import { lineAt } from './line'
 
 type SlotRequest = Extract<PlaceSelection, { pick: 'slot' }>
 
-/** Free places that belong to somebody on the waiting list. */
+/** Available places that are allocated to a customer on the waiting list. */
 interface Due {
   entry: WaitingListEntry
   tickets: SlotRequest[]
 }
 
-/** Where the venue differs from the replica: `taken` places count as claimed, and `own` ones as free. */
+/** Overrides for the replica's state: `taken` places are treated as claimed, and `own` places as available. */
 type PlaceExclusions = Record<'taken' | 'own', readonly Place[]>
 
 /**
- * Deals an event's free places out to its waiting list, in order. A wish that does not fit is passed over, and keeps its
- * turn. Nothing is drawn at random, so all tills that see the same venue get the same result.
- * @param alsoFree claimed places to deal out too
+ * Allocates an event's available places to its waiting list, in order. An entry that cannot be satisfied is skipped but
+ * keeps its position. Nothing is random, so all tills with the same state get the same result.
+ * @param alsoFree claimed places to allocate as well
  */
 export function dueAt(
   state: ReplicaState,
@@ -35,7 +35,7 @@ export function dueAt(
 ): Due[] {
   const due: Due[] = []
   const taken: Place[] = []
-  /** A long list has few different wishes, and each search goes through the whole venue. */
+  /** A long list has few distinct requests, and each search scans the whole inventory. */
   const unmet = new Set<string>()
   for (const entry of lineAt(state, eventId, nowMs)) {
     const shape = [entry.count, entry.ticketType, entry.hasWheelchair, entry.maySitApart].join()
@@ -48,10 +48,10 @@ export function dueAt(
   return due
 }
 
-/** An offer is made at the first price that one person may have without a proof. */
+/** An offer uses the first single-person price that needs no proof of eligibility. */
 const priceOf = (type: TicketType) => pricesForGuests(type).find(isForOne)
 
-/** The ticket types on sale that could meet a wish, in the counter's order. */
+/** The ticket types on sale that could satisfy an entry, in the order shown at the counter. */
 export function typesFor(
   state: ReplicaState,
   entry: WaitingListRequest & { eventId: string },
@@ -72,7 +72,7 @@ export function typesFor(
     .sort((a, b) => a.rank - b.rank || (a.type < b.type ? -1 : 1))
 }
 
-/** All tickets for a wish, or none. */
+/** All the tickets for an entry, or none. */
 function fitting(
   state: ReplicaState,
   types: readonly TicketType[],

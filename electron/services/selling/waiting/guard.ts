@@ -11,8 +11,8 @@ import { dueAt } from './due'
 import { bypassAt, lineAt } from './line'
 
 /**
- * As `choose`, but leaves out the places that are due to a waiting list. The replica knows every wish, or else the
- * transaction fails: entering one rewrites the ticket types, which each hold and sale compares.
+ * Like `choose`, but excludes the places allocated to a waiting list. If the replica is missing an entry, the transaction
+ * fails, because adding an entry rewrites the ticket types that every hold and sale compares.
  */
 export function chooseAfterWaiting(
   { replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>,
@@ -33,14 +33,15 @@ export function chooseAfterWaiting(
     .flatMap(({ eventId, areaId, slot, placeLabel, ends }): TakenPlace | TakenPlace[] => {
       const place = { eventId, areaId, slot, placeLabel, ...(ends && { ends }) }
       if (due.some(one => isSamePlace(one, place))) return { ...place, state: 'reservation' }
-      // It may have come back this instant. The transaction would then take it before the list has seen it.
+      // The place may have just been released. The transaction would then take it before it is offered to the waiting
+      // list.
       return takenAsShown(state, place) ?? []
     })
   if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
   return choice
 }
 
-/** Where people wait, the guard judges by the replica. This lets it first hear of places that have just come back. */
+/** The waiting-list guard relies on the replica, so let the replica catch up with any places that have just been released. */
 export async function catchUpForWaiting(
   parts: Uses<'connection' | 'replica' | 'clock'>,
   wanted: readonly PlaceSelection[],

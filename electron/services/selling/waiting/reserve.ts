@@ -14,9 +14,9 @@ export interface WaitingListOffer extends Pick<SaleDetails, 'orderId' | 'buyer' 
 }
 
 /**
- * Reserves free places in the list's name, in one try. It needs neither journal nor tombstone: nobody is told that
- * it has failed, and `others` has the wish, so of all tries and their late copies only one succeeds.
- * @returns the revision of the reservation; undefined if something that it compares has changed
+ * Reserves available places on behalf of the waiting list, in a single attempt. It needs no journal or tombstone: failure
+ * is never reported to a user, and `others` includes the entry, so only one attempt or late copy can succeed.
+ * @returns the revision of the reservation; undefined if a compared key has changed
  */
 export function reserveOffer(
   options: TerminalParts & PostingOptions,

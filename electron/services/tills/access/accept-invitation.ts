@@ -32,7 +32,7 @@ export async function acceptInvitation(
     return { endpoints, namespace, hosts, credentials: { authority, certificate, key } }
   } catch (error) {
     if (error instanceof Refusal) throw error
-    // Nobody listens there once an invitation is used or over.
+    // The port is closed once an invitation has been used or has expired.
     const isOver = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED'
     throw new Refusal('INVITATION_UNUSABLE', { reason: isOver ? 'over' : 'silent' }, { cause: error })
   }

@@ -30,7 +30,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-it('moves at its next start to a cluster that lets it in, is somebody else there, and comes back as who it was', async () => {
+it('moves at its next start to a cluster that admits it, has a separate identity there, and regains its old one on return', async () => {
   const cluster = await workerCluster()
   const here = { endpoints: cluster.endpoints, namespace: cluster.freshNamespace() }
   await using node = await startSecuredNode()
@@ -64,7 +64,7 @@ it('moves at its next start to a cluster that lets it in, is somebody else there
     await using till = await start(dataDir)
     expect(till.terminalId).toBe('T02')
     expect(await till.page.access.state()).toMatchObject({ now: { ...there, username: 'till' } })
-    // The reports' process, too, is let in.
+    // The reports process is admitted too.
     for await (const state of await till.page.reports.state()) {
       if (state.phase === 'failed') expect.fail(state.problem)
       if (state.phase === 'live') break
@@ -76,7 +76,7 @@ it('moves at its next start to a cluster that lets it in, is somebody else there
   expect(till.terminalId).toBe('T01')
 })
 
-it('keeps what it was started with, and stays who it is', async () => {
+it('keeps the access it was started with, and its identity', async () => {
   const cluster = await workerCluster()
   const here = { endpoints: cluster.endpoints, namespace: cluster.freshNamespace() }
   const dataDir = join(folder, 'till')
@@ -89,7 +89,7 @@ it('keeps what it was started with, and stays who it is', async () => {
   expect(await till.page.access.state()).toEqual({ now: here, next: here, secretsKeptBy: 'file' })
 })
 
-it('sends a saved password to the nodes it was saved for, and to no address that somebody types', async () => {
+it('sends a saved password only to the nodes it was saved for, never to a newly typed address', async () => {
   await using node = await startSecuredNode()
   await using users = await demandSignIn(node, { till: 'of-the-till' })
   await users.permit('till', namespace)

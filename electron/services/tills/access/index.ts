@@ -15,7 +15,7 @@ import { completed } from './kept-credentials'
 import { isKnownTo, type KnownTill } from './known-folder'
 import { refreshed, stayLetIn } from './stay-let-in'
 
-/** A code works only once, so a busy computer that misses the connection test's deadline tries again. */
+/** A code works only once, so retry if a busy computer misses the connection test's deadline. */
 const afterCode = { tries: 5, apartMs: 500 }
 
 /** The non-secret details of a saved cluster. */
@@ -25,7 +25,7 @@ interface SavedAccess extends Pick<ClusterAccess, 'endpoints' | 'namespace' | 'k
   username?: string | undefined
 }
 
-/** Where a terminal remembers the cluster of its next starts. */
+/** Stores the cluster that a terminal will use from its next start. */
 export interface AccessStore {
   read(): Promise<SavedAccess | undefined>
   write(access: ClusterAccess, folder: string): Promise<void>
@@ -40,9 +40,12 @@ type NamespacedAccess = ClusterAccess & { namespace: string }
 
 export type TillAccessService = ReturnType<typeof createAccess>
 
-/** Which cluster this terminal uses, now and from its next start on, and how it gets there. */
+/** Manages which cluster this terminal uses, now and from its next start, and how it connects. */
 export function createAccess(options: {
-  /** How to reach the cluster in use. No endpoints: the embedded cluster, which starts and stops with the terminal. */
+  /**
+   * How to reach the cluster in use. With no endpoints, this is the embedded cluster, which starts and stops with the
+   * terminal.
+   */
   inUse: NamespacedAccess
   dataDir: string
   ownNodeAgent(): NodeAgent | undefined
@@ -50,7 +53,7 @@ export function createAccess(options: {
   folder: string
   /** The id of the cluster in use, if this terminal knows it. */
   clusterId(): Promise<string | undefined>
-  /** What other tills call this one before it is enrolled: its computer and its data folder. */
+  /** The name that other tills show for this one before it is enrolled: its computer and data folder. */
   name: string
   /** The unique id of this till's data folder. */
   folderId(): Promise<string>
@@ -191,14 +194,17 @@ export function createAccess(options: {
       return { saved: true, nodes: [] }
     },
 
-    /** Like `join`, for this till's own venue on another computer. The terminal must start again. */
+    /** Like `join`, but for this till's own venue on another computer. The terminal must then restart. */
     async rejoin(code: string): Promise<void> {
       const next = (await joinComputers(code)) ?? (await joinInviter(code))
       await queue.execute(() => store.write(next, folder))
       inUse = next
     },
 
-    /** Saves that the cluster in use is now reached through a node agent, and switches to it once `start` has started it. */
+    /**
+     * Records that the cluster in use is now reached through a node agent, and switches over once `start` has started the
+     * agent.
+     */
     async share<T>({ endpoints, namespace, keeper }: Joined, start: () => Promise<T>): Promise<T> {
       const next = { endpoints, namespace, keeper, hosts: undefined, credentials: undefined }
       await queue.execute(() => store.write(next, folder))
@@ -207,7 +213,7 @@ export function createAccess(options: {
       return started
     },
 
-    /** The node agent remembers the voters, so they are not saved here. */
+    /** The node agent stores the voting nodes, so they are not saved here. */
     followVoters(endpoints: readonly string[]): void {
       if (isDeepStrictEqual(endpoints, inUse.endpoints)) return
       inUse = { ...inUse, endpoints }

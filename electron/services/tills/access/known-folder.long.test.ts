@@ -15,7 +15,7 @@ import { openSmallVenue } from '../../../tools/testing/venue'
 
 const who = { username: 'ines', password: 'a long password' }
 
-it('is who it was in a venue that was restored at other addresses, and brings back what that has lost', {
+it('keeps its identity in a venue restored at new addresses, and recovers the data that the venue lost', {
   timeout: 120_000,
 }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-known-'))

@@ -20,7 +20,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-it('sells as the user that the shown commands make, who reaches the keys of that venue and no others', async () => {
+it('sells as the user created by the displayed commands, who can access only that venue’s keys', async () => {
   await using node = await startSecuredNode()
   await using _ = await demandSignIn(node, {})
   const namespace = "King's House/"

@@ -7,13 +7,13 @@ import { newKeys } from './keys'
 
 /** The pause after the inviter has answered, and the pause after a failed search for it. */
 const pauseMs = { answered: 200, searched: 5_000 }
-/** So many addresses and names are remembered. */
+/** How many addresses and host names to remember. */
 const hostsKept = 20
 
 /**
- * Asks the computer that invited this till how to reach it from now on, with a new certificate where one is due.
- * @returns `access` itself where nothing changed; undefined where this till was shut out
- * @throws when that computer is not found
+ * Asks the computer that invited this till for its current connection details, and for a new certificate if one is due.
+ * @returns `access` itself if nothing changed; undefined if this till's access was revoked
+ * @throws if that computer cannot be found
  */
 export async function refreshed<T extends ClusterAccess>(
   access: T,
@@ -36,15 +36,15 @@ export async function refreshed<T extends ClusterAccess>(
 }
 
 /**
- * Keeps an invited till's access valid until `signal` aborts. The till renews its certificate in time or on an admin's
- * request, follows the inviter to a new address, and learns at once when it is shut out.
+ * Keeps an invited till's access valid until `signal` aborts. The till renews its certificate before it expires or at an
+ * admin's request, follows the inviter to a new address, and detects immediately when its access is revoked.
  */
 export async function stayLetIn(options: {
   access(): ClusterAccess
   /** Switches to this access. */
   use(access: ClusterAccess): Promise<void>
   onShutOut(): void
-  /** Joins the venue's computers with this code, which ends the need for the inviter. */
+  /** Joins the venue's cluster with this code, after which the inviter is no longer needed. */
   moveOver(code: string): Promise<void>
   signal: AbortSignal
   log: Log
@@ -64,7 +64,7 @@ export async function stayLetIn(options: {
       wait = true
     } catch (error) {
       if (signal.aborted) return
-      // Only logged: the till's status already shows that no node answers.
+      // Only logged, because the till's status already shows that no node is reachable.
       if (wait)
         log.warn(
           { 'event.action': 'inviter-not-asked', err: error },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { parseFlags } from '../../../hosts/launch/flags'
 import { anotherTill } from './another-till'
 
-it('names a folder and nodes as the application takes them, whatever stands in them', () => {
+it('passes the folder and nodes in the form the application expects, whatever characters they contain', () => {
   const endpoints = ['http://127.0.0.1:2379', 'http://127.0.0.1:2479']
   expect(anotherTill('/home/ines/till', { endpoints, namespace: 'ticketcd/' })).toBe(
     'npm start -- --data-dir /home/ines/till-2 --endpoints http://127.0.0.1:2379,http://127.0.0.1:2479',

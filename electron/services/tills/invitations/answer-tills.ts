@@ -7,7 +7,7 @@ import { whereabouts } from './own-addresses'
 import { withCertificate } from './tills'
 import type { Vouching } from './vouching'
 
-/** After a till switches to a new certificate, its running calls get this long to finish on the old one. */
+/** After a till switches to a new certificate, its in-flight calls get this long to finish on the old one. */
 const lastWordsMs = 10_000
 
 /** Answers the status requests of invited tills, and gives them new certificates. */

@@ -32,7 +32,7 @@ async function untilAnswering(page: TerminalClient, count: number) {
     if (nodes.filter(({ answers }) => answers).length === count) return
 }
 
-it('sells on by nodes that came after the invitation, when the first one dies', {
+it('keeps selling through nodes added after the invitation, when the first node dies', {
   timeout: 120_000,
 }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-growing-'))
@@ -72,7 +72,7 @@ it('sells on by nodes that came after the invitation, when the first one dies', 
   await carryOut(first.page, { task: 'resize', nodes: 3 })
   await expect.poll(waysOfSecond, { timeout: 20_000 }).toBe(3)
   await untilAnswering(first.page, 3)
-  // Commands find the current nodes.
+  // CLI commands can find the current nodes.
   const published = async () => (await readRunning(dataDir))?.endpoints?.length
   await expect.poll(published, { timeout: 20_000 }).toBe(3)
   await carryOut(first.page, { task: 'stop', node: 'node-1' })

@@ -73,14 +73,14 @@ const ended = async (): Promise<InvitationsState['ended']> => {
   }
 }
 
-it('is good for a till that comes a minute before its time is over', async () => {
+it('is accepted a minute before it expires', async () => {
   passedMs = 29 * minuteMs
   wake()
   await expect(joinWith(code)).resolves.toMatchObject({ namespace: venue.namespace })
   expect(await ended()).toBe('joined')
 })
 
-it('is over after half an hour', async () => {
+it('expires after half an hour', async () => {
   passedMs = 30 * minuteMs
   wake()
   expect(await ended()).toBe('over')
@@ -90,7 +90,7 @@ it('is over after half an hour', async () => {
   })
 })
 
-it('is over where the computer slept through its end', async () => {
+it('expires even if the computer was asleep at the deadline', async () => {
   passedMs = 30 * minuteMs
   await expect(joinWith(code)).rejects.toMatchObject({
     code: 'INVITATION_UNUSABLE',

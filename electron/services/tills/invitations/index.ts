@@ -26,7 +26,7 @@ import { vouching } from './vouching'
 export interface InvitationService
   extends ObservableState<InvitationsState>,
     Service<'invitations', 'invite' | 'withdraw' | 'renew' | 'revoke'> {
-  /** Invites for a program. @returns the code */
+  /** Creates an invitation programmatically. @returns the code */
   codeFor(by: string, wanted: InvitationRequest): Promise<string>
   /** Follows the node agent, once the computer has one. */
   readonly following: BackgroundJob
@@ -38,7 +38,7 @@ interface InvitationRequest {
   keepsData?: boolean | undefined
 }
 
-/** A till that is cut off asks why. Keep listening this long to answer it. */
+/** A disconnected till asks for the reason. Keep listening this long to answer it. */
 const farewellMs = 2_000
 
 interface InvitationsOptions
@@ -53,8 +53,9 @@ interface InvitationsOptions
 }
 
 /**
- * Lets tills on other computers use this computer's nodes. Listens only where a till was invited. Where the venue's
- * computers are the cluster, the node agent invites, and only tills of release 0.10.0 stay here.
+ * Lets tills on other computers use this computer's nodes. Listens only on addresses to which a till was invited. When
+ * the venue's computers form the cluster, the node agent handles invitations, and only tills on release 0.10.0 are still
+ * served here.
  */
 export function createInvitations(options: InvitationsOptions): InvitationService {
   const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options

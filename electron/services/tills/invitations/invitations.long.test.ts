@@ -24,7 +24,7 @@ const who = { username: 'ines', password: 'a long password' }
 /** A second loopback address. A server on 127.0.0.1 cannot be reached at it. */
 const address = '127.0.0.2'
 
-/** The first state in which `found` finds something. */
+/** The first state for which `found` returns a value. */
 async function stateWhere<T>(
   page: TerminalClient,
   found: (state: InvitationsState) => T | undefined | false,
@@ -68,7 +68,7 @@ async function expectJoined(page: TerminalClient, code: string) {
   })
 }
 
-it('lets a till with a code sell by the cluster of another, until it is shut out', async () => {
+it('lets a till with a code sell through another till’s cluster, until its access is revoked', async () => {
   const [dataDir, other] = [join(folder, 'first'), join(folder, 'second')]
   await using first = await launchApp(dataDir)
   const venue = connectTo({
@@ -155,14 +155,14 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   await first.page.invitations.revoke({ id: invited.id })
   const holding = safe(second.page.selling.hold({ ...newSale(), wanted: seats(4) }))
   for await (const { value } of await second.page.system.status({})) if (value.phase === 'kept-out') break
-  // Nobody is invited any more.
+  // No invited tills remain.
   for (const port of ports) await expect.poll(() => listensAt(port)).toBe(false)
   const [refused] = await holding
-  // The till cannot know the outcome of the hold that was cut off. The next line shows that it held nothing.
+  // The outcome of the interrupted hold is unknown to the till. The next line shows that it held nothing.
   expect(['NO_QUORUM', 'OUTCOME_UNKNOWN']).toContain(isDefinedError(refused) && refused.code)
   await first.page.selling.hold({ ...newSale(), wanted: seats(4) })
 
-  // Anybody at the till may enter a new code, and the till keeps its id.
+  // Anyone at the till may enter a new code, and the till keeps its id.
   await expectJoined(second.page, await invite(first.page))
   await second.page.access.startAgain()
   const signIn = async () => (await safe(second.page.session.signIn(who))).isSuccess
@@ -171,7 +171,7 @@ it('lets a till with a code sell by the cluster of another, until it is shut out
   await second.page.selling.hold({ ...newSale(), wanted: seats(6) })
 })
 
-it('lets in two tills on computers of one name, each beside the other', async () => {
+it('admits two tills side by side on computers with the same name', async () => {
   await using first = await launchApp(join(folder, 'first'))
   await first.page.session.setUp({ operationId: newId(), name: 'Ines', ...who })
   const letIn = async (dataDir: string) => {
@@ -194,7 +194,7 @@ it('lets in two tills on computers of one name, each beside the other', async ()
   expect(await problemOf(foyer)).toBeUndefined()
 })
 
-it('opens to nobody but whoever has the code, and says why not', async () => {
+it('admits only a till with the code, and gives the reason for a refusal', async () => {
   await using first = await launchApp(join(folder, 'first'))
   await using second = await launchApp(join(folder, 'second'))
   await first.page.session.setUp({ operationId: newId(), name: 'Ines', ...who })

@@ -21,7 +21,7 @@ export function keepInvited(store: PersistedValue<InvitedRecord>, onChange: () =
     return { record, till }
   }
   return {
-    /** Undefined where nobody was ever invited. */
+    /** Undefined if no till has ever been invited. */
     record: () => record,
     async read() {
       record = await store.read()

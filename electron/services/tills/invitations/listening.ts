@@ -3,13 +3,13 @@ import type { Clock } from '../../../platform/clock'
 import type { Log } from '../../../platform/logging/log'
 import { isOwnAddress, ownAddresses } from './own-addresses'
 
-/** A computer may be switched on before its network, and get another address or more nodes at any time. */
+/** A computer may start before its network is up, and may get a new address or more nodes at any time. */
 const listenAgainMs = 5_000
 
-/** The gateways of this computer, one at each address that it listens at. */
+/** This computer's gateways, one for each address that it listens on. */
 export function createListening(options: {
   open(address: string): Promise<Gateway>
-  /** The addresses that somebody was invited to. */
+  /** The addresses to which a till was invited. */
   invitedTo(): readonly string[]
   inTurn(work: () => Promise<void>): Promise<void>
   /** Called after each check of this computer's addresses. */
@@ -39,7 +39,7 @@ export function createListening(options: {
     }
   }
 
-  /** Listens at every address that a till was invited to. If one is gone, listens at all current addresses. */
+  /** Listens on every address to which a till was invited. If one of them no longer exists, listens on all current addresses. */
   const listen = async () => {
     const addresses = invitedTo()
     const isLost = addresses.some(address => !isOwnAddress(address))

@@ -7,7 +7,7 @@ import { cash, newSale, seats } from '../../../tools/testing/terminal'
 import { smallVenue } from '../../../tools/testing/venue'
 
 it.skipIf(!mayMakeNetworks())(
-  'an invited till sells without one node and over a slow cable, makes a sale once whose cable is cut, and finds a new address (needs network namespaces)',
+  'an invited till sells with one node down and over a slow link, completes an interrupted sale once, and finds a new address (needs network namespaces)',
   { timeout: 400_000 },
   async () => {
     await ensureBuilt()

@@ -8,7 +8,7 @@ import { whereabouts } from './own-addresses'
 import type { NewTill } from './tills'
 import type { Vouching } from './vouching'
 
-/** An invitation that waits for its till. */
+/** An invitation that has not been accepted yet. */
 export interface OpenInvitation {
   code: string
   address: string
@@ -17,7 +17,7 @@ export interface OpenInvitation {
 }
 
 /**
- * Waits at an address of this computer for one till, which must know the code.
+ * Listens on one of this computer's addresses for a single till, which must present the code.
  * @throws Refusal `ADDRESS_UNUSABLE`
  */
 export async function openInvitation(options: {
@@ -26,7 +26,7 @@ export async function openInvitation(options: {
   namespace: string
   /** The nodes' current ports at this address. */
   nodePorts(): readonly number[]
-  /** Stores the till that joined. @throws when the invitation was withdrawn meanwhile */
+  /** Stores the till that joined. @throws if the invitation has since been withdrawn */
   letIn(till: NewTill): Promise<void>
   onEnd(how: ArrivalEnd): void
   vouch: Vouching
@@ -43,7 +43,7 @@ export async function openInvitation(options: {
     certificate: await vouch.forComputer(record, address),
     secret,
     async admit({ publicKey, folder, folderId }) {
-      // No timer runs while a computer sleeps.
+      // Timers do not run while the computer is asleep.
       if (clock.now() >= until) return undefined
       const certificate = await vouch.forTill(record, publicKey, folder)
       await letIn({ id: folderId, folder, address, certificate, since: instantOf(clock) })

@@ -14,7 +14,10 @@ export function ownAddresses(): string[] {
 export const isOwnAddress = (address: string): boolean =>
   address.startsWith('127.') || ownAddresses().includes(address)
 
-/** This computer's address in the network of another one; by default its first. Without a network, loopback. */
+/**
+ * This computer's address on the same network as `other`. Falls back to its first address, or to loopback if there is no
+ * network.
+ */
 export function addressNear(other: string | undefined): string {
   const own = other?.startsWith('127.') ? [] : ownAddresses()
   const network = other?.replace(/\d+$/, '')

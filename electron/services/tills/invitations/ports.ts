@@ -4,8 +4,8 @@ import { drawPorts } from '../../../cluster/etcd/local'
 const portCount = 5 + 1
 
 /**
- * All ports of an inviting computer. They are drawn once, since tills on other computers know them.
- * @param known the ports drawn so far; the same array is returned if none is missing
+ * All ports of an inviting computer. They are chosen only once, because tills on other computers store them.
+ * @param known the ports chosen so far; the same array is returned if none is missing
  */
 export async function withAllPorts(known: number[] = []): Promise<number[]> {
   if (known.length >= portCount) return known

@@ -22,7 +22,7 @@ const shown = (terminals: { terminalId: string; folderId?: string }[], invited: 
     { terminalId: 'T01', invited: invited.map(till), isOwn: () => true },
   ).map(each => [each.terminalId, each.invited?.id])
 
-it('tells tills apart that run on computers of one name', () => {
+it('distinguishes tills on computers with the same name', () => {
   const own = { terminalId: 'T01' }
   const both = [own, { terminalId: 'T02', folderId: 'bar' }, { terminalId: 'T03', folderId: 'foyer' }]
   expect(shown(both, ['foyer', 'bar', 'new'])).toEqual([

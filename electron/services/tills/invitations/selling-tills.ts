@@ -2,7 +2,7 @@ import type { SellingTill } from '#shared/tills/invitations-contract'
 import type { InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
 import type { ReplicaState } from '../../../data/replica'
 
-/** Every till of the cluster, and those that were invited and did not start yet. */
+/** Every till in the cluster, plus invited tills that have not started yet. */
 export function sellingTills(
   { terminals, presences }: Pick<ReplicaState, 'terminals' | 'presences'>,
   about: { invited: readonly InvitedTill[]; terminalId: string; isOwn(address: string): boolean },

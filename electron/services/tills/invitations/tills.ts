@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto'
 import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
 
-/** A till that joins, with its new certificate. */
+/** A joining till, with its new certificate. */
 export type NewTill = Pick<InvitedTill, 'id' | 'folder' | 'address' | 'since'> & { certificate: string }
 
-/** The record with a till that was let in, perhaps not for the first time. */
+/** Returns the record with an admitted till added, or updated if it was admitted before. */
 export function withTill(record: InvitedRecord, { certificate, ...till }: NewTill): InvitedRecord {
   const known = record.tills.find(({ id }) => id === till.id)
   const others = record.tills.filter(other => other !== known)

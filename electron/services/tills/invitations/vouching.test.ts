@@ -8,7 +8,7 @@ import { vouching } from './vouching'
 const dayMs = 86_400_000
 const inDays = (days: number) => vouching({ ...systemClock, now: () => Date.now() + days * dayMs })
 
-it('renews a certificate each month, which is good for a year', async () => {
+it('issues certificates valid for a year, and renews them monthly', async () => {
   const vouch = inDays(0)
   const empty = { authority: await vouch.newAuthority(), ports: [1, 2], tills: [] }
   const folder = 'foyer:/till'

@@ -3,7 +3,7 @@ import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/i
 import type { Clock } from '../../../platform/clock'
 
 const dayMs = 86_400_000
-/** The authority and this computer's certificate outlive the computer. */
+/** The CA and this computer's certificate are valid for longer than the computer will last. */
 const lifelongMs = 20 * 365 * dayMs
 /** Certificates are renewed monthly, so a till can stay off for eleven months: longer than any summer break. */
 const tillValidMs = 365 * dayMs
@@ -33,7 +33,7 @@ export function vouching(clock: Clock) {
       return { certificate: certificate + authority.certificate, key }
     },
 
-    /** @param folder computer and data folder, as the till names them */
+    /** @param folder the computer and data folder, as reported by the till */
     async forTill({ authority }: InvitedRecord, publicKey: string, folder: string): Promise<string> {
       const [computer = ''] = folder.split(':')
       const { certifyTill } = await certificates()

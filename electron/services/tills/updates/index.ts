@@ -20,14 +20,14 @@ export interface Updates
 interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'> {
   version: string
   source: PersistedValue<string | undefined>
-  /** Where updates are unpacked; undefined where this till cannot install one. */
+  /** Where updates are unpacked; undefined if this till cannot install updates. */
   versionsDir: (() => string) | undefined
   restartStops(): ReturnType<typeof restartStops>
   onNewer(version: string | undefined): void
   restart(): void
 }
 
-/** Looks for a newer version at the start and every hour. It installs one only when an admin asks. */
+/** Checks for a newer version at startup and every hour. Installs it only when an admin asks. */
 export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
   const { version, versionsDir, replica, terminalId, clock, log } = options
   let source = await options.source.read()

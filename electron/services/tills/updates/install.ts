@@ -15,21 +15,21 @@ export interface Update {
   sha256: string
 }
 
-/** The new version, and the one to go back to. */
+/** The new version, and the previous one for rolling back. */
 const versionsKept = 2
 const draftLastsMs = 24 * 3_600_000
 
 /**
- * Unpacks an update into a folder of its own below `versionsDir`. One rename makes it count, so a power cut leaves no half
- * version, and the running version's files are never touched.
- * @param whyNotNow asked before the download and again before the rename
+ * Unpacks an update into its own folder under `versionsDir`. A single rename activates it, so a power cut cannot leave a
+ * partial version, and the running version's files are never touched.
+ * @param whyNotNow checked before the download and again before the rename
  */
 export async function installUpdate(
   { source, version, name, sha256 }: Update,
   versionsDir: string,
   whyNotNow: () => UpdateProblem | undefined,
 ): Promise<UpdateProblem | undefined> {
-  // Another till of this computer may have installed it already.
+  // Another till on this computer may already have installed it.
   if (whyNotNow() || (await installedVersions(versionsDir)).includes(version)) return whyNotNow()
   await mkdir(versionsDir, { recursive: true, mode: 0o700 })
   const draft = await mkdtemp(join(versionsDir, 'draft-'))
@@ -43,12 +43,12 @@ export async function installUpdate(
     await rename(join(draft, programName), join(versionsDir, version))
     return undefined
   } finally {
-    // A virus scanner may hold a file. A folder that stays only costs space.
+    // A virus scanner may lock a file. A leftover folder only wastes space.
     await Promise.allSettled([draft, ...(await outdatedIn(versionsDir))].map(removeFolder))
   }
 }
 
-/** Older versions, and the drafts of tills that ended while they installed. A young draft may be another till's. */
+/** Older versions, and drafts left by tills that stopped during an installation. A recent draft may belong to another till. */
 async function outdatedIn(versionsDir: string): Promise<string[]> {
   const names = (await installedVersions(versionsDir)).slice(versionsKept)
   for (const name of await readdir(versionsDir)) {
@@ -58,7 +58,7 @@ async function outdatedIn(versionsDir: string): Promise<string[]> {
   return names.map(name => join(versionsDir, name))
 }
 
-/** Electron's file functions take a package's `app.asar` for a folder, and cannot delete it. */
+/** Electron's file functions treat a package's `app.asar` as a folder, and cannot delete it. */
 function removeFolder(folder: string): Promise<unknown> {
   return process.versions.electron
     ? runTool('rm', ['-rf', '--', folder])

@@ -1,6 +1,9 @@
 import type { Topology } from '#shared/computers/topology'
 
-/** Whom a restart of this computer stops. `majority`: all tills, but only because another of the three voters is away. */
+/**
+ * Which tills stop when this computer restarts. `majority` means all of them, but only because another of the three
+ * voting nodes is down.
+ */
 export function restartStops(
   runsNodes: boolean,
   topology: Topology | undefined,

@@ -17,10 +17,10 @@ const addressOf = (source: string, name: string) => `${source.replace(/\/+$/, ''
 export const readTypedSource = (typed: string, stored: string | undefined): string =>
   /^https?:\/\/\S+$/i.test(typed.trim()) ? typed.trim() : readTypedPath(typed, stored)
 
-/** Packages are not signed, and anybody on the way can replace what comes over plain http. */
+/** Packages are not signed, and anything sent over plain HTTP can be replaced in transit. */
 const isTrusted = (source: string): boolean => !/^http:/i.test(source)
 
-/** The release that a folder or an address offers, and whether it came by a trusted way. */
+/** The release available from a folder or URL, and whether that source is trusted. */
 export async function readRelease(
   source: string,
 ): Promise<(Release & { isTrusted: boolean }) | 'unreachable' | 'no-release'> {
@@ -51,7 +51,10 @@ async function readList(source: string): Promise<{ text: string; from: string }>
   return { text, from: source }
 }
 
-/** A dead share blocks one of Node's four file threads for each read, and sales need them. So reads of a folder never overlap. */
+/**
+ * Each read from an unreachable share blocks one of Node's four file threads, which sales need. So reads of a folder
+ * never overlap.
+ */
 const readings = new Map<string, Promise<string>>()
 
 async function readInFolder(folder: string): Promise<string> {
@@ -59,7 +62,7 @@ async function readInFolder(folder: string): Promise<string> {
   return readFile(join(folder, releaseFileName), 'utf8').catch(() => '')
 }
 
-/** Copies a file of the source to `path`. @returns the copy's SHA-256 */
+/** Copies a file from the source to `path`. @returns the copy's SHA-256 */
 export async function fetchFile(source: string, name: string, path: string): Promise<string> {
   if (isAddress(source)) return download(addressOf(source, name), path, () => {})
   await copyFile(join(source, name), path)

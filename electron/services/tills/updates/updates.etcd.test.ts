@@ -22,7 +22,7 @@ const venue = venueForEachTest()
 const listOf = (version: string, name = 'new.tar') =>
   JSON.stringify({ version, archives: { [buildTarget]: { name, sha256: 'of another file' } } })
 
-/** A till of version 0.9.0, so many minutes before the show, that looks in a folder with this list. */
+/** A till on version 0.9.0 that checks a folder containing this list, the given number of minutes before the show. */
 async function looking(
   list: string,
   { minutes = 600, runsNodes = false, computers = undefined as Topology | undefined } = {},
@@ -63,7 +63,7 @@ it.each([
   expect((await looking(list)).updates.state()).toMatchObject(state)
 })
 
-it('reports a version at a plain http address but does not install it, and says when the address is silent', async () => {
+it('reports a version at a plain HTTP address without installing it, and reports an unreachable address', async () => {
   const server = createServer((_, answer) => answer.end(listOf('1.0.0'))).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const source = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
@@ -100,7 +100,7 @@ it.each([
 it.each([
   [1, 'damaged'],
   [0, 'majority'],
-])('restarts one of three voters beside open baskets, while %i may fail: %s', async (mayFail, problem) => {
+])('restarts one of three voting nodes despite open baskets, with a fault tolerance of %i: %s', async (mayFail, problem) => {
   const computers = {
     way: 'three',
     mayFail,
@@ -114,7 +114,7 @@ it.each([
 })
 
 it.skipIf(process.platform === 'win32')(
-  'leaves the disk to selling while its folder hangs (a named pipe, which Windows lacks)',
+  'does not block sales from using the disk while its folder hangs (a named pipe, which Windows lacks)',
   async () => {
     const { folder } = await looking('')
     const list = join(folder, 'latest.json')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { startCluster } from '../../testing/cluster'
 import { measureBest } from '.'
 
-it('a bench of the best sells a hall out, and as many places to stand', async () => {
+it('the best-available bench sells out a hall and a standing area of the same size', async () => {
   await using cluster = await startCluster({ nodes: 1 })
   const venue = { rows: 4, blocks: [5, 6, 5] }
   const pairs = await measureBest(cluster, { clients: 4, pairs: 1, venue })

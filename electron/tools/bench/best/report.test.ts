@@ -9,7 +9,7 @@ const figures = (ordersPerSecond: number, conflictsPerOrder: number) => ({
 })
 const pairs = Array.from({ length: 6 }, () => ({ ours: figures(400, 0.1), raw: figures(500, 0.05) }))
 
-it('says how asking for the best compares with asking for any', () => {
+it('compares best-available requests with requests for any place', () => {
   expect(bestResult(pairs)).toEqual({
     ratio: 0.8,
     interval: [0.8, 0.8],
@@ -20,6 +20,6 @@ it('says how asking for the best compares with asking for any', () => {
   })
 })
 
-it('says the same in words', () => {
+it('formats the result as text', () => {
   expect(bestInWords(32, bestResult(pairs)).join('\n')).toContain('0.8 times the orders a second (0.8 to 0.8')
 })

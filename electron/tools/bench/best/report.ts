@@ -3,7 +3,7 @@ import type { SellOutFigures } from './sell-out'
 
 /** The `--json` result: `ours` asks for the best seats, `raw` for any places. */
 export interface BestResult {
-  /** Orders a second, ours ÷ raw. */
+  /** Orders per second, ours ÷ raw. */
   ratio: number
   interval: [low: number, high: number]
   pairs: number

@@ -7,7 +7,7 @@ import { percentile } from '../latencies'
 import { startTerminalProcesses } from '../terminal-processes'
 import type { BestTasks, Choosing } from './terminal-process'
 
-/** The figures of selling out one event. */
+/** The measurements from selling out one event. */
 export interface SellOutFigures {
   ordersPerSecond: number
   p95Ms: number
@@ -15,7 +15,7 @@ export interface SellOutFigures {
   passedOverPerOrder: number
 }
 
-/** Terminals that sell one event after another, each to its last place. */
+/** Terminals that sell out one event after another. */
 export interface SellOutTills extends AsyncDisposable {
   /** @throws Error unless every place was sold once. */
   sellOut(choosing: Choosing): Promise<SellOutFigures>

@@ -9,17 +9,17 @@ import { serveTasks } from '../processes'
 import { type SellOut, untilSoldOut } from '../until-sold-out'
 
 /*
- * A process with some terminals of `bench best`: they hold and sell an event to its last place, the best seats of a hall
- * or any of a standing area.
+ * A process that runs some of the terminals for `bench best`. They hold and sell places until an event is sold out,
+ * taking either the best seats in a hall or any places in a standing area.
  */
 
 /** `best`: the best seats of a hall. `random`: any places of a standing area. */
 export type Choosing = 'best' | 'random'
 
-/** What a process's terminals did until an event was sold out. */
+/** The results of one process's terminals selling out an event. */
 export interface SoldOut extends SellOut {
   orders: number
-  /** Hold requests that got no seats, because other terminals were faster for every choice. */
+  /** Hold requests that got no seats, because they lost the race for every alternative. */
   conflicts: number
   /** Groups of seats that successful requests skipped because they were taken. */
   passedOver: number
@@ -45,7 +45,7 @@ function counted(connection: Connection): Connection {
   }
 }
 
-/** How many groups were passed over before one was free; undefined when none was. */
+/** How many groups were skipped before an available one; undefined if none was available. */
 function depthOf(results: readonly OpResult[], depth = 0): number | undefined {
   const [branch] = results
   if (branch?.op !== 'txn') return depth === 0 ? 0 : undefined
@@ -60,7 +60,7 @@ async function sellOrder(till: TestTerminal, eventId: string, choosing: Choosing
     await selling.hold(seller, { ...sale, wanted: request })
   } catch (error) {
     if (isRefusal(error, 'SOLD_OUT')) return false
-    // The till lost so many races that it gave up: the customer asks again.
+    // The till gave up after losing too many races, so the customer asks again.
     if (isRefusal(error, 'SEAT_TAKEN')) return sellOrder(till, eventId, choosing)
     throw error
   }

@@ -72,7 +72,7 @@ export async function openEvening(cluster: TestCluster, tickets: number, running
   const replica = running.add(createReplica({ connection: keys, log, now: clock.now }))
   await replica.ready
 
-  /** A door with a list and a heartbeat of its own, and a cable to each node. */
+  /** A door with its own list and heartbeat, and a link to each node. */
   async function openDoor(terminalId: string, wrap = (connection: Connection) => connection) {
     const cables = (await Promise.all(cluster.endpoints.map(startFaultProxy))).map(cable =>
       running.add(cable),
@@ -90,7 +90,7 @@ export async function openEvening(cluster: TestCluster, tickets: number, running
     return { ...door, cables }
   }
 
-  /** Compares the cluster and a manager's list with the ushers' screens. @param greens the ids of each ticket's green scans */
+  /** Compares the cluster and a manager's list with the ushers' screens. @param greens the ids of each ticket's accepted scans */
   async function check(doors: readonly CabledDoor[], greens: readonly string[][]) {
     const giveUpAt = performance.now() + settledWithinMs
     const until = async (holds: () => boolean) => {

@@ -8,7 +8,7 @@ import { rush } from './rush'
 
 const timedScans = 80
 
-/** One door's time for a verdict, at the 95th percentile. */
+/** The 95th percentile of one door's time to check a ticket. */
 async function verdictMs(cluster: TestCluster, tickets: number) {
   const running = new Running()
   try {

@@ -12,7 +12,7 @@ async function wrongWith(sending: Sending): Promise<number> {
   return Object.values(wrong).reduce((sum, count) => sum + count)
 }
 
-it('records every green once, and lists every second one, while nodes and links die', async () => {
+it('records every accepted scan once, and lists every double admission, while nodes and links fail', async () => {
   expect(await wrongWith(connection => connection.txn)).toBe(0)
 })
 
@@ -20,7 +20,7 @@ it('catches a door that writes an entry without comparing it', async () => {
   expect(await wrongWith(connection => txn => connection.txn({ ...txn, compare: [] }))).toBeGreaterThan(0)
 })
 
-it('catches a door that takes a refused write for done', async () => {
+it('catches a door that treats a refused write as successful', async () => {
   expect(
     await wrongWith(connection => async txn => ({ ...(await connection.txn(txn)), succeeded: true })),
   ).toBeGreaterThan(0)

@@ -14,10 +14,10 @@ interface Rush {
   onProgress?(scansLeft: number): void
 }
 
-/** A door without the cluster would otherwise be through its queue before the cluster is back. */
+/** Without this pause, a disconnected door would finish its queue before the cluster is back. */
 const betweenScansMs = 20
 
-/** Each strikes, and returns how it is mended. */
+/** Each injects a fault and returns a function that heals it. */
 function faultsOf({ local, nodes }: TestCluster, doors: readonly CabledDoor[]) {
   const onCables = (third: number, strike: (cable: CabledDoor['cables'][number]) => void) => () => {
     const cables = doors.filter((_, n) => n % 3 === third).flatMap(door => door.cables)
@@ -40,7 +40,10 @@ function faultsOf({ local, nodes }: TestCluster, doors: readonly CabledDoor[]) {
   ]
 }
 
-/** Doors scan every ticket twice: half of them at two doors at the same moment, the others later. Every other stretch has a fault. */
+/**
+ * Doors scan every ticket twice: half of the tickets at two doors simultaneously, the rest again later. A fault is
+ * injected in every other interval.
+ */
 export async function rush(cluster: TestCluster, { tickets, doors: count, wrap, signal, onProgress }: Rush) {
   const running = new Running()
   try {

@@ -37,7 +37,7 @@ async function fromCopy(store: Store): Promise<FiguresByKey> {
   return new Map(rows.map(row => [String(row[0]), Number(row.at(-1))]))
 }
 
-/** As TickETCD did: every order is read and added up, page by page; nothing of it is checked. */
+/** Reads and adds up every order, page by page and without validation, as TickETCD did. */
 async function fromKeys(connection: Connection): Promise<FiguresByKey> {
   const types = new Map<string, string>()
   for await (const { kvs } of connection.pages(keyspace.event.prefix()))

@@ -54,7 +54,7 @@ export async function benchReport({ flags, values, io }: Invocation): Promise<nu
   return 0
 }
 
-/** @param options how many orders there are, over how many tickets reports are read, and how many pairs are measured */
+/** @param options the number of orders, the number of tickets that reports are run over, and the number of pairs to measure */
 export async function measureReport(
   connection: Connection,
   { orders, tickets, pairs }: { orders: number; tickets: number; pairs: number },

@@ -2,7 +2,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { closedLoop } from './closed-loop'
 
-it('gives each client its next thing when the one before is done, and never two at once', async () => {
+it('starts each client’s next operation when the previous one finishes, never two concurrently', async () => {
   const clients = [
     { running: 0, done: 0 },
     { running: 0, done: 0 },
@@ -21,7 +21,7 @@ it('gives each client its next thing when the one before is done, and never two 
   expect(latenciesMs.length).toBeGreaterThanOrEqual(done - clients.length)
 })
 
-it('ends for all when the first has nothing left', async () => {
+it('stops all clients when the first runs out of work', async () => {
   const things = new Map([
     ['early', 3],
     ['late', Number.POSITIVE_INFINITY],

@@ -4,7 +4,7 @@ import { countOf, nodesOf, pairsOf } from '../flags'
 import { besideInWords, saleInWords } from './report'
 import { measureRow, titles } from './rows'
 
-/** `cli bench hold`: the part of `bench sale` that holds places and then sells them, as a counter mostly does. */
+/** `cli bench hold`: the part of `bench sale` that holds places and then sells them, as a counter usually does. */
 export async function benchHold({ flags, values, io }: Invocation): Promise<number> {
   const clients = countOf(values, 'clients', 32)
   const pairs = pairsOf(values)

@@ -6,8 +6,8 @@ import { besideInWords, saleInWords } from './report'
 import { measureRow, type BenchRowName, titles } from './rows'
 
 /**
- * `cli bench sale`: orders a second that terminals commit, beside bare clients that ask exactly the same of the
- * cluster: the same transactions, and a watch each.
+ * `cli bench sale`: the orders per second that terminals commit, compared with bare clients that put exactly the same
+ * load on the cluster (the same transactions, and one watch each).
  */
 export async function benchSale({ flags, values, io }: Invocation): Promise<number> {
   const clients = countOf(values, 'clients', 16)

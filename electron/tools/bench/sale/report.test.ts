@@ -10,7 +10,7 @@ const figures = (ordersPerSecond: number) => ({
 })
 const pairs = Array.from({ length: 6 }, () => ({ ours: figures(800), raw: figures(1_000) }))
 
-it('says of a way of selling how it compares, and both sides’ figures', () => {
+it('reports the ratio for a way of selling, and both sides’ figures', () => {
   expect(saleResult(pairs)).toEqual({
     ratio: 0.8,
     interval: [0.8, 0.8],
@@ -23,7 +23,7 @@ it('says of a way of selling how it compares, and both sides’ figures', () => 
   })
 })
 
-it('says the same in words', () => {
+it('formats the result as text', () => {
   expect(saleInWords('Sold at once', saleResult(pairs))).toEqual([
     'Sold at once: 0.8 times the orders a second (0.8 to 0.8; median of 6 pairs):',
     '  800 beside 1000 orders a second; p50 20 beside 16 ms;',

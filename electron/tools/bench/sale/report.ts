@@ -3,7 +3,7 @@ import type { ThroughputFigures } from './terminals'
 
 /** The `--json` result for one way of selling. */
 export interface SaleResult {
-  /** Orders a second, ours ÷ raw. */
+  /** Orders per second, ours ÷ raw. */
   ratio: number
   interval: [low: number, high: number]
   pairs: number

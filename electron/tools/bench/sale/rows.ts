@@ -4,12 +4,15 @@ import { interleavedPairs, type BenchPair } from '../measure'
 import { type SaleResult, saleResult } from './report'
 import { type ThroughputFigures, startTerminals, type TerminalsOptions } from './terminals'
 
-/** How long each side of a pair is loaded. Sales that are under way at the end do not count, so each client needs time for many. */
+/**
+ * How long each side of a pair runs under load. Sales still in flight at the end are not counted, so each client needs
+ * time for many.
+ */
 const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
 /** Unmeasured load before the first pair: freshly loaded code takes three times as long. */
 const warmUpMs = 8_000
 
-/** What can be measured of a sale. */
+/** The sale scenarios that can be measured. */
 const rows = {
   atOnce: { way: 'at-once', watching: true },
   held: { way: 'held', watching: true },
@@ -41,7 +44,7 @@ export async function measureRow(
   )
 }
 
-/** Pairs of loads, after both sides have been warmed up. @throws Error when an acknowledged order is not there. */
+/** Measures pairs of load runs after warming up both sides. @throws Error if an acknowledged order is missing. */
 export async function measureSale(
   cluster: TestCluster,
   options: TerminalsOptions & {

@@ -4,7 +4,7 @@ import { measureSale } from './rows'
 import { startTerminals } from './terminals'
 
 it.each(['at-once', 'held'] as const)(
-  'a bench of sales (%s) sells, and makes the same transactions again',
+  'the sales bench (%s) sells, and replays the same transactions',
   async way => {
     await using cluster = await startCluster({ nodes: 1 })
     const pairs = await measureSale(cluster, {

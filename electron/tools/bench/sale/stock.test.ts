@@ -27,7 +27,7 @@ const sale = (slot: number) => [
   { compare: [], success: [put(keyspace.claim.key('evening', 'floor', slotPart(slot)), '{}')] },
 ]
 
-it('has each order as it was, and then again on other keys, until nothing new can be made of it', () => {
+it('yields each order as recorded, then copies on other keys until it runs out', () => {
   const { bare, keys } = keysOnly()
   const stock = new Stock(bare)
   stock.add(sale(1))
@@ -40,7 +40,7 @@ it('has each order as it was, and then again on other keys, until nothing new ca
   expect(stock.take()).toBeUndefined()
 })
 
-it('has no more ready than was asked for', () => {
+it('prepares no more orders than requested', () => {
   const { bare, keys } = keysOnly()
   const stock = new Stock(bare)
   stock.add(sale(1))

@@ -6,26 +6,26 @@ import { closedLoop, type Load } from './closed-loop'
 import { type BenchEvent, endTill, restock, sendAll, startTill, type BenchTill } from './till'
 
 /*
- * A process with some terminals of `bench sale`, and as many bare clients, which repeat in a namespace of their own
- * exactly the transactions that the terminals had carried out.
+ * A process that runs some of the terminals for `bench sale`, and as many bare clients. The bare clients replay the
+ * terminals' exact transactions in a separate namespace.
  */
 
-/** `at-once`: found, claimed and sold in one transaction; `held`: one that holds, one that commits. */
+/** `at-once` finds, claims and sells in one transaction; `held` uses one transaction to hold and another to commit. */
 export type BenchSaleMode = 'at-once' | 'held'
 
 let tills: BenchTill[] = []
 let way: BenchSaleMode = 'at-once'
 
 /**
- * Each terminal's next sale, prepared during the current sale. That stands in for the time a cashier takes to choose,
- * which is longer than the journal's write.
+ * Each terminal's next sale, prepared during the current one. This simulates the time a cashier takes to choose, which is
+ * longer than the journal's write.
  */
 const nextSales = new Map<string, ReturnType<typeof newSale>>()
 
 async function sellOrder({ id, selling, seller }: TestTerminal, eventId: string): Promise<void> {
   const { basketId, orderId } = nextSales.get(id) ?? newSale()
   nextSales.delete(id)
-  // Once this sale's first message has left.
+  // Runs once this sale's first message has been sent.
   setImmediate(() => {
     const next = newSale()
     nextSales.set(id, next)
@@ -45,7 +45,7 @@ interface BenchStartInput {
   endpoints: string[]
   namespace: string
   bareNamespace: string
-  /** One terminal each. */
+  /** One id per terminal. */
   ids: string[]
   way: BenchSaleMode
   /** Whether each bare client has a bare watch, as each terminal has its own. */
@@ -65,7 +65,7 @@ const tasks = {
     if (options.watching) for (const { bare } of tills) await bare.watch()
   },
 
-  /** Every terminal sells one order after another, at most `ordersAtMost` each. @returns also how many were sold. */
+  /** Every terminal sells one order after another, at most `ordersAtMost` each. @returns the load and the number sold. */
   async sell({ arena, forMs, ordersAtMost }: SellInput): Promise<Load & { sold: number }> {
     const { eventId, revision } = arena
     const done = new Map<BenchTill, Txn[][]>(tills.map(till => [till, []]))
@@ -86,7 +86,7 @@ const tasks = {
 
   lacksStock: async (_: object): Promise<boolean> => tills.some(({ stock }) => stock.isEmpty),
 
-  /** Every bare client sends the orders that are ready for it, until the first has none left. */
+  /** Every bare client sends its prepared orders, until one client runs out. */
   repeat: ({ forMs }: { forMs: number }): Promise<Load> =>
     closedLoop(tills, forMs, ({ bare, stock }) => {
       const order = stock.take()

@@ -15,12 +15,12 @@ export interface ThroughputFigures {
   ordersPerSecond: number
   p50Ms: number
   p95Ms: number
-  /** What an order costs all nodes together. Only Linux reports it; NaN elsewhere. */
+  /** The cost of one order across all nodes. Only Linux reports it; NaN elsewhere. */
   nodesCpuMs: number
   nodesBytes: number
 }
 
-/** Terminals in processes of their own, and beside each a bare client. */
+/** Terminals in separate processes, each paired with a bare client. */
 export interface Terminals extends AsyncDisposable {
   /** All terminals sell a fresh event, for `forMs` or until half of it is sold. */
   sell(forMs: number): Promise<ThroughputFigures>
@@ -40,7 +40,7 @@ export interface TerminalsOptions {
   watching: boolean
 }
 
-/** Places of each event. */
+/** The number of places per event. */
 const capacity = 8_000
 
 export async function startTerminals(cluster: TestCluster, options: TerminalsOptions): Promise<Terminals> {
@@ -71,7 +71,7 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   return {
     sell: forMs => figuresOf(cluster, () => sell(forMs)),
     async repeat(forMs) {
-      // On a slow computer one period uses up all that was sold, and the bare clients may go twice in a row.
+      // On a slow computer, one period can use up all the recorded orders, and the bare clients may run twice in a row.
       if ((await processes.ask('lacksStock', {})).includes(true)) await sell(forMs)
       return figuresOf(cluster, () => repeat(forMs))
     },

@@ -7,7 +7,7 @@ import { type BareClient, type PreparedTransaction, startBareClient } from '../b
 import { type Recorded, recorded } from '../recorded'
 import { Stock } from './stock'
 
-/** A terminal, and beside it a bare client that makes the same transactions in a namespace of its own. */
+/** A terminal, paired with a bare client that sends the same transactions in a separate namespace. */
 export interface BenchTill {
   terminal: TestTerminal
   sent: Recorded

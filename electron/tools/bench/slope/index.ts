@@ -4,17 +4,17 @@ import { percentile } from '../latencies'
 import { type GrownCluster, growCluster } from './grown-cluster'
 import { type SlopeRound, slopeInWords, slopeResult } from './report'
 
-/** On each cluster in each round. */
+/** Per cluster, per round. */
 const commitsPerRound = 60
-/** Rounds before the first that counts: code that has just been loaded takes three times as long. */
+/** Unmeasured warm-up rounds, because freshly loaded code takes three times as long. */
 const warmUps = 3
 
 /**
  * `cli bench slope`: whether a commit gets slower as orders accumulate.
  *
- * Measures three clusters in turns that differ only in their number of orders; the other two are idle meanwhile. With
- * one growing cluster, any other change in the minutes between measurements would count as growth. Three namespaces
- * would share one store, and the store's size is what is being tested.
+ * Uses three clusters that differ only in their number of orders, and measures each in turn while the other two are idle.
+ * With one growing cluster, any other change in the minutes between measurements would look like an effect of growth.
+ * Three namespaces would share one store, and the store's size is what is being tested.
  */
 export async function benchSlope({ flags, values, io }: Invocation): Promise<number> {
   const sold = countOf(values, 'sold', 500_000, 1_000)
@@ -49,7 +49,7 @@ export async function benchSlope({ flags, values, io }: Invocation): Promise<num
   }
 }
 
-/** Rounds in which each cluster has its turn; each is first as often as the others. */
+/** Measures each cluster once per round, rotating which goes first. */
 export async function measureSlope(
   clusters: readonly GrownCluster[],
   options: {

@@ -6,7 +6,7 @@ const rounds = Array.from({ length: 6 }, (_, n) => [
   { orders: 10_000, oursMs: 4 + n, rawMs: 20 },
 ])
 
-it('takes the slope of each round by itself, so that a machine that is slow in one does not count', () => {
+it('calculates the slope per round, so that one slow round does not skew the result', () => {
   expect(slopeResult(rounds)).toEqual({
     slope: 0,
     interval: [0, 0],
@@ -21,6 +21,6 @@ it('takes the slope of each round by itself, so that a machine that is slow in o
   })
 })
 
-it('says the same in words', () => {
+it('formats the result as text', () => {
   expect(slopeInWords(slopeResult(rounds))[1]).toBe('  100 orders: 6.5 ms, the bare transaction 2 ms')
 })

@@ -1,7 +1,7 @@
 import { compare, type Estimate, estimate } from '../measure'
 import { logLogSlope } from './log-log'
 
-/** The p50 of a commit on each cluster, right after each other: the transaction by a terminal, and by a bare client. */
+/** The p50 of a commit on each cluster, measured back to back for a terminal and for a bare client. */
 export type SlopeRound = { orders: number; oursMs: number; rawMs: number }[]
 
 /** The exponent with which a commit's p50 grows with the number of earlier orders: the median over the rounds. */

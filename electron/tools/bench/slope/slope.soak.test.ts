@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { measureSlope } from '.'
 import { growCluster } from './grown-cluster'
 
-it('a bench of the slope sells on where orders were sold before, on each cluster in turns', async () => {
+it('the slope bench sells on top of existing orders, on each cluster in turn', async () => {
   await using few = await growCluster(20, 1)
   await using more = await growCluster(200, 1)
   const rounds = await measureSlope([few, more], { rounds: 2, warmUps: 1, commitsPerRound: 2 })

@@ -3,9 +3,9 @@ import { orderMinor, ticketTypeKey, wanted } from '../arena'
 import { serveTasks } from '../processes'
 import { type BenchEvent, endTill, startTill, type BenchTill } from '../sale/till'
 
-/* The terminal of `bench slope` on one of its clusters, and a bare client beside it. */
+/* The `bench slope` terminal for one cluster, paired with a bare client. */
 
-/** How long each commit took, and the same transaction by the bare client. */
+/** How long each commit took for the terminal, and for the bare client. */
 export interface Commits {
   oursMs: number[]
   rawMs: number[]
@@ -19,7 +19,7 @@ const timed = async (work: Promise<unknown>): Promise<number> => {
   return performance.now() - startedAt
 }
 
-/** Holds and commits an order, then has the bare client make the same two transactions. */
+/** Holds and commits an order, then has the bare client send the same two transactions. */
 async function commit(
   { terminal, sent, bare }: BenchTill,
   eventId: string,

@@ -10,7 +10,7 @@ const project = join(import.meta.dirname, '..', '..', '..', '..')
 /** A running `npm start` without a display, which prints its page's address. */
 export interface StartedApplication {
   address: string
-  /** Ends it, and its cluster with it. */
+  /** Stops the application and its cluster. */
   stop(): Promise<void>
 }
 
@@ -51,8 +51,8 @@ async function end(child: ChildProcess): Promise<void> {
 }
 
 /**
- * Starts the application of `dataDir`, opens the page in a new browser, signs in, and opens the event that is first in
- * the list, until its venue is shown.
+ * Starts the application in `dataDir`, opens the page in a new browser, signs in, opens the first event in the list, and
+ * waits until its seats are shown.
  */
 export async function startToCounter(dataDir: string, ...flags: string[]): Promise<StartupTimes> {
   const startedAt = performance.now()

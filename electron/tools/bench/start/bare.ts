@@ -9,7 +9,7 @@ import type { EtcdBinary } from '../../../cluster/etcd/local/obtain/binary'
 import { waitForQuorum } from '../../../cluster/etcd/local/quorum'
 import { launchBrowser, shown } from './browser'
 
-/** How long the cluster of a data folder takes to answer, as bare etcd processes. In milliseconds. */
+/** How long a data folder's cluster takes to respond when started as bare etcd processes, in milliseconds. */
 export async function startCluster(dataDir: string, binary: EtcdBinary): Promise<number> {
   const startedAt = performance.now()
   const cluster = await readOrDrawCluster(dataDir, 3)
@@ -34,7 +34,7 @@ async function ended(node: ChildProcess): Promise<void> {
   await exit
 }
 
-/** How long a browser takes to show a page that is a file. In milliseconds. */
+/** How long a browser takes to show a static file, in milliseconds. */
 export async function openPage(dataDir: string): Promise<number> {
   const path = join(dataDir, 'bare-page.html')
   await writeFile(path, '<!doctype html><title>Bare</title><h1>Bare</h1>')

@@ -9,7 +9,7 @@ export function launchBrowser(): Promise<Browser> {
     throw new CommandFailure('This bench needs a Chromium, Chrome or Edge; TICKETCD_BROWSER may name one.')
   return chromium.launch({
     executablePath,
-    // Chromium refuses its sandbox to root.
+    // Chromium's sandbox does not run as root.
     chromiumSandbox: process.getuid?.() !== 0,
     args: ['--disable-background-networking', '--disable-component-update', '--disable-sync'],
   })
@@ -27,14 +27,14 @@ function elementIn([selector, text]: readonly [selector: string, text: string]) 
 }
 
 /**
- * Waits, frame by frame, for the first element that `selector` names and that holds `text`. Playwright's locators look
- * only twice a second after a while.
+ * Polls on every frame for the first element that matches `selector` and contains `text`. Playwright's locators slow to
+ * two checks per second after a while.
  */
 export async function shown(page: Page, selector: string, text: string): Promise<void> {
   await page.waitForFunction(elementIn, [selector, text] as const)
 }
 
-/** Waits for the element, and clicks it at once. */
+/** Waits for the element and clicks it immediately. */
 export async function press(page: Page, selector: string, text: string): Promise<void> {
   const element = await page.waitForFunction(elementIn, [selector, text] as const)
   await element.evaluate(found => found?.click())

@@ -12,8 +12,8 @@ import { openPage, startCluster } from './bare'
 import { type StartupTimes, startInWords, startResult } from './report'
 
 /**
- * `cli bench start`: a second `npm start` until its counter answers, beside the bare start of the same cluster and a
- * bare page.
+ * `cli bench start`: the time from a second `npm start` until its counter responds, compared with a bare start of the
+ * same cluster and a bare page.
  */
 export async function benchStart({ flags, values, io }: Invocation): Promise<number> {
   const pairs = pairsOf(values)

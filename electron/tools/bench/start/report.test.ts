@@ -6,7 +6,7 @@ const pairs = [100, 200, 300, 400, 500, 600].map(serverMs => ({
   raw: { serverMs: 400, pageMs: 600 },
 }))
 
-it('says how long a start takes, in its halves and as a whole', () => {
+it('reports how long a start takes, per phase and in total', () => {
   expect(startResult(pairs)).toEqual({
     ratio: 1.35,
     interval: [1.1, 1.6],
@@ -16,7 +16,7 @@ it('says how long a start takes, in its halves and as a whole', () => {
   })
 })
 
-it('says the same in words', () => {
+it('formats the result as text', () => {
   expect(startInWords(startResult(pairs)).slice(2)).toEqual([
     '1350 ms (350 to the address, 1000 to the counter) beside',
     '1000 ms (400 for the cluster, 600 for the page),',

@@ -1,8 +1,8 @@
 import { compare, type BenchPair } from '../measure'
 
-/** One start, in its two halves. */
+/** The two phases of one start. */
 export interface StartupTimes {
-  /** Ours: until `npm start` says its address. Raw: until a quorum of bare etcd processes answers. */
+  /** Ours: until `npm start` prints its address. Raw: until a quorum of bare etcd processes responds. */
   serverMs: number
   /** From then until a new browser shows a working counter (ours) or a static file (raw). */
   pageMs: number
@@ -10,7 +10,7 @@ export interface StartupTimes {
 
 /** The `--json` result. */
 export interface StartResult {
-  /** Of both halves together, ours ÷ raw. */
+  /** For both phases together, ours ÷ raw. */
   ratio: number
   interval: [low: number, high: number]
   pairs: number

@@ -3,7 +3,7 @@ import { findBrowser } from '../../../hosts/browser/find-browser'
 import { measureStart } from '.'
 
 it.skipIf(!findBrowser())(
-  'a bench of the start comes to a counter that answers, and to a bare page (only where a browser is installed)',
+  'the start bench reaches a working counter and a bare page (needs a browser)',
   async () => {
     const [pair] = await measureStart({ pairs: 1 })
     for (const start of [pair?.ours, pair?.raw]) {

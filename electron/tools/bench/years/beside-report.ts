@@ -1,18 +1,18 @@
 import { percentile } from '../latencies'
 
-/** One run of a work: how long it took, and how long each sale took, beside it and without it. */
+/** One run of a task: its duration, and each sale's duration with and without the task running. */
 export interface WorkloadRound {
   name: string
   workMs: number
   besideMs: number[]
   aloneMs: number[]
-  /** The largest node's file afterwards, and what it holds. */
+  /** The largest node's file size afterwards, and how much of it is in use. */
   after: { fileMb: number; usedMb: number }
 }
 
 const rounded = (value: number, digits: number) => Number(value.toFixed(digits))
 
-/** For each work, the sales of all its rounds together. */
+/** For each task, the combined sales of all its rounds. */
 export function besideResult(rounds: readonly WorkloadRound[]) {
   return [...new Set(rounds.map(({ name }) => name))].map(name => {
     const own = rounds.filter(round => round.name === name)

@@ -13,9 +13,9 @@ import { besideInWords, besideResult, type WorkloadRound } from './beside-report
 import { openCounter, withTill } from './running-till'
 import { type AgedVenue, fillVenue } from './venues'
 
-/** A rush at several counters. */
+/** Simulates a rush at several counters. */
 const betweenSalesMs = 400
-/** How long the till sells alone, before and after each work. */
+/** How long the till sells undisturbed before and after each task. */
 const aloneMs = 15_000
 
 /** Resolves when it is done. */
@@ -56,7 +56,7 @@ const works: Record<string, BenchWorkload> = {
   defragmentation: upkeep('defragment'),
 }
 
-/** The size of the largest node's file, and of what it holds, in MB. The health feed asks the nodes every second. */
+/** The largest node's file size and the amount in use, in MB. The health feed polls the nodes every second. */
 async function sizesMb({ cluster }: TerminalClient): Promise<WorkloadRound['after']> {
   const freshAt = Date.now() + 2_000
   const { space } = await told(cluster.health({}), ({ at }) => Date.parse(at) > freshAt)
@@ -95,7 +95,7 @@ export function measureBeside(
   return withTill(venue, async terminal => {
     const alone = () => sellDuring(terminal, () => pause(aloneMs))
     await told(terminal.reports.state({}), ({ phase }) => phase === 'live')
-    // The third node starts late, a backup may be due, and new code is slow.
+    // Warm up: the third node starts late, a backup may be due, and freshly loaded code is slow.
     for (let n = 0; n < 2; n++) await alone()
     await told(terminal.backups.state({}), ({ task }) => !task)
     const measured: WorkloadRound[] = []
@@ -121,8 +121,8 @@ export function measureBeside(
 }
 
 /**
- * `cli bench beside`: a sale while long work runs in a venue with a past, beside a sale just before and after. It needs
- * Linux.
+ * `cli bench beside`: sale latency during a long-running task in a venue with years of history, compared with just before
+ * and after. Requires Linux.
  */
 export async function benchBeside({ flags, values, io }: Invocation): Promise<number> {
   const orders = countOf(values, 'sold', 142_000)

@@ -12,7 +12,7 @@ function median(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2
 }
 
-/** The medians of each venue. A ratio is to the start of the first venue in the same round. */
+/** The medians for each venue. Ratios are relative to the first venue's start in the same round. */
 export function yearsResult(all: readonly AgedVenueResult[]) {
   return all.map(({ orders, starts }) => {
     const usual = (figure: (start: AgedStartupFigures) => number | undefined) =>

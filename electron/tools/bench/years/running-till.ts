@@ -11,7 +11,7 @@ import { openWindow } from '../../testing/window'
 import { pidsWith } from '../process-costs'
 import type { AgedVenue } from './venues'
 
-/** Starts the built till of a venue with its three nodes, runs `work` as its admin, and ends them all. */
+/** Starts a venue's built till with its three nodes, runs `work` as its admin, and then stops them all. */
 export async function withTill<T>(
   { dataDir, admin }: AgedVenue,
   work: (terminal: TerminalClient, pid: number | undefined) => Promise<T>,
@@ -36,7 +36,7 @@ export async function withTill<T>(
   }
 }
 
-/** Opens the `nth` event that is on sale. @returns a function that sells one ticket of it */
+/** Opens the `nth` event that is on sale. @returns a function that sells one ticket for it */
 export async function openCounter(terminal: TerminalClient, nth = 0) {
   const list = await told(terminal.events.feed({}))
   const events = list.kind === 'snapshot' ? list.value.events : []

@@ -17,10 +17,10 @@ export interface AgedStartupFigures {
   etcdMs: number
   /** From then until an admin has signed in and sold a ticket. */
   tillMs: number
-  /** That of the largest node. */
+  /** The largest node's memory. */
   nodeMb: number
   tillMb: number
-  /** Finding and reading the first order of the past, which a new venue lacks. */
+  /** The time to find and read the oldest historical order. Absent for a new venue. */
   byNumberMs?: number
   byNameMs?: number
   byScanMs?: number
@@ -28,7 +28,7 @@ export interface AgedStartupFigures {
 
 const patienceMs = 600_000
 
-/** A person needs a decision and a short name for the first search: 1.2 s and seven keys. */
+/** The time a person needs before the first search: 1.2 s to decide, plus seven keystrokes for a short name. */
 const typingMs = 1_200 + 7 * 250
 
 async function openFirstOrder({ orders }: TerminalClient) {
@@ -53,8 +53,8 @@ function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): strin
 }
 
 /**
- * Starts the built till of a venue with its three nodes, sells a ticket, and ends it.
- * @param waitsForReports it ends only once the reports' copy is made, so that later starts need not make it
+ * Starts a venue's built till with its three nodes, sells a ticket, and stops it.
+ * @param waitsForReports wait for the reporting copy to be built before stopping, so that later starts need not build it
  */
 export async function startAndSell(venue: AgedVenue, waitsForReports = false): Promise<AgedStartupFigures> {
   const { dataDir, orders } = venue

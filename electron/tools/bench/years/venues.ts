@@ -2,22 +2,22 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { inBuild } from '../../testing/built'
 
-/** A data folder with a past, and the admin who signs in there. */
+/** A data folder with historical data, and the admin who signs in to it. */
 export interface AgedVenue {
   orders: number
   dataDir: string
   admin: { username: string; password: string }
 }
 
-/** The seed of the past. Its tills are named after it. */
+/** The seed for the historical data. Its tills are named after it. */
 export const pastSeed = 5
 
-/** A venue of five years has these. Others have as many events and customers for each order. */
+/** The size of a five-year-old venue. Other sizes have the same number of events and customers per order. */
 const fiveYears = { purchases: 142_000, events: 1_500, users: 10_000 }
 
 const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 
-/** Fills a folder with 40 events that are on sale, and with so many orders for events of 2021 to 2025. */
+/** Fills a folder with 40 events on sale, and the given number of orders for events from 2021 to 2025. */
 export async function fillVenue(dataDir: string, orders: number): Promise<AgedVenue> {
   async function run(command: string, flags: Record<string, string | number> = {}) {
     const said = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)

@@ -34,12 +34,12 @@ function broken(revisions: HistoryWrite[][], attempts: ChaosAttempt[] = []): str
 }
 
 describe('every cent', () => {
-  it('goes into the tray that is in its till, and is expected by its Z report', () => {
+  it('goes into the tray in its till, and is expected by that tray’s Z report', () => {
     expect(broken([trayIn, sale('cash'), drop, closing(105_00)])).toEqual([])
     expect(broken([trayIn, sale('cash'), drop, closing(90_00)])).toEqual(['z-report-differs'])
   })
 
-  it('stays in the tray that took it while a card was still to pay', () => {
+  it('stays in the tray that took it while a card payment was pending', () => {
     const step = (status: string) => [
       put('order:o1', {
         payments: ['cash', 'card'].map(method => ({ method, status, amountMinor: 15_00 })),
@@ -53,7 +53,7 @@ describe('every cent', () => {
     expect(broken([...begun, closing(100_00), step('captured')])).toEqual([])
   })
 
-  it('needs a tray, unless it is no cash', () => {
+  it('needs a tray if it is cash', () => {
     expect(broken([sale('cash')])).toEqual(['cash-without-drawer'])
     expect(broken([sale('card')])).toEqual([])
   })
@@ -65,13 +65,13 @@ describe('every cent', () => {
 })
 
 describe('a Z report', () => {
-  it('exists once, and stays', () => {
+  it('is written once and never changes', () => {
     expect(broken([closing(100_00), closing(100_00, 'b')])).toEqual(['closed-twice'])
     const gone = { key: 'closing:day:1', value: undefined, leaseId: undefined }
     expect(broken([closing(100_00), [gone]])).toEqual(['z-report-gone'])
   })
 
-  it('is what every till that closed its shift was given', () => {
+  it('matches the report given to every till that closed its shift', () => {
     const given = (stepId: string) =>
       ({ subject: { does: 'close-shift', shift: '1' }, outcome: 'ok', stepId }) as ChaosAttempt
     expect(broken([closing(100_00)], [given('a'), given('a')])).toEqual([])

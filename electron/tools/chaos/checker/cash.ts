@@ -2,8 +2,8 @@ import type { ChaosAttempt, HistoryStep } from '../history'
 import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /*
- * Follows the cash through the history. What an order takes or gives back in a revision goes into the tray that is then
- * in its till, and a Z report expects exactly what went into its tray. Postings are not read: the audit does that.
+ * Tracks cash through the history. Cash that an order takes or refunds in a revision belongs to the tray in its till at
+ * that time, and a Z report must expect exactly its tray's total. Postings are not read; the audit checks those.
  */
 
 type CashRecordValue = Record<string, unknown> | undefined
@@ -33,11 +33,11 @@ const paymentsOf = (order: CashRecordValue) => (order?.payments ?? []) as ChaosP
 const violation = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
 
 export class Cash {
-  /** What went into each shift's tray after its float, by the shift's number. */
+  /** The cash added to each shift's tray on top of its float, by shift number. */
   readonly #inTray = new Map<number, number>()
   /** The hash of each closed shift's Z report. */
   readonly #closed = new Map<number, string>()
-  /** The tray that holds an order's cash while a card is still to pay, by the order's key. */
+  /** The tray that holds an order's cash while a card payment is pending, by order key. */
   readonly #waitsIn = new Map<string, ShiftRef>()
 
   /** `before` and `after` are the store before and after this revision. */
@@ -51,7 +51,7 @@ export class Cash {
     ].map(violation => ({ ...violation, revision }))
   }
 
-  /** Every till that was told of a Z report was told of the one that is stored. */
+  /** Checks that every Z report returned to a till matches the stored one. */
   toldViolations(attempts: readonly ChaosAttempt[]): ChaosViolation[] {
     return attempts.flatMap(({ id, subject, outcome, stepId }) =>
       subject.does === 'close-shift' && outcome === 'ok' && stepId !== this.#closed.get(Number(subject.shift))
@@ -79,7 +79,7 @@ export class Cash {
     return this.#add(tray, cashMinor, key)
   }
 
-  /** Cash that waits beside a card stays in its tray, until that is closed or the guest pays anew. */
+  /** Cash taken alongside a pending card stays in its tray, until the tray is closed or the customer pays again. */
   #trayOf(key: string, inTill: ShiftRef, before: CashRecordValue, after: CashRecordValue): ShiftRef {
     const first = this.#waitsIn.get(key)
     const paysAnew = paymentsOf(after).length !== paymentsOf(before).length
@@ -117,7 +117,7 @@ export class Cash {
     const first = this.#closed.get(shift.number) ?? hash
     this.#closed.set(shift.number, hash)
     if (first !== hash) return [{ ...violation('closed-twice', key), counts: 'duplicated' }]
-    // A campaign's venue has one currency.
+    // The chaos test's venue has one currency.
     const heldMinor = (shift.float.EUR ?? 0) + (this.#inTray.get(shift.number) ?? 0)
     const expectedMinor = report.sections[0]?.expectedMinor
     return expectedMinor === heldMinor

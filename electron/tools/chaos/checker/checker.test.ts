@@ -80,22 +80,22 @@ function broken(seen: HistoryStep[], tried: ChaosAttempt[] = [], more: Partial<C
 const open = [held(1, 'b1'), basket('b1', [1])]
 const commit = [sold(1, 'o1'), order('o1', [1]), gone('basket:T01:b1')]
 
-describe('the way of a slot', () => {
+describe('a slot', () => {
   it('goes from free to held to sold to free', () => {
     const refunded = [gone(claimKey(1)), order('o1', [1], { refunds: [{ lines: [place(1)] }] })]
     expect(broken(steps([ticketType()], open, commit, refunded))).toEqual([])
   })
 
-  it('ends with its lease, with its basket', () => {
+  it('is released with its basket when its lease ends', () => {
     expect(broken(steps([ticketType()], open, [gone(claimKey(1)), gone('basket:T01:b1')]))).toEqual([])
   })
 
-  it('is not taken over from a basket that is not asked', () => {
+  it('is not taken from a basket without updating that basket', () => {
     const other = [held(1, 'b2'), basket('b2', [1])]
     expect(broken(steps([ticketType()], open, other))).toContain('owner-not-asked')
   })
 
-  it('is not sold over a sale', () => {
+  it('is not sold when it is already sold', () => {
     const again = [sold(1, 'o2'), order('o2', [1])]
     const rules = broken(steps([ticketType()], open, commit, again))
     expect(rules).toEqual(expect.arrayContaining(['owner-not-asked', 'two-orders']))
@@ -131,13 +131,13 @@ describe('the way of a slot', () => {
     expect(broken(steps([ticketType()], open, moved('L1')))).toEqual(['old-lease'])
   })
 
-  it('is found in the lines of a group, which are written in short', () => {
+  it('is found in a group’s lines, which use the compact form', () => {
     const { slot, ...kind } = line(1)
     const group = { basketId: 'b1', stepId: 's1', lines: { kinds: [kind], rows: [[0, slot, 'Row 1']] } }
     expect(broken(steps([ticketType()], [held(1, 'b1'), put('basket:T01:b1', group, 'L1')]))).toEqual([])
   })
 
-  it('is not reserved again after it was let go', () => {
+  it('is not reserved again after it was released', () => {
     const reserved = order('o1', [1], { status: 'reserved' })
     const released = [gone(claimKey(1)), order('o1', [1], { status: 'released' })]
     const held1 = put(claimKey(1), { state: 'reservation', orderId: 'o1' })
@@ -147,7 +147,7 @@ describe('the way of a slot', () => {
     expect(broken(steps(seen, open, first, released, [held1, reserved]))).toContain('order-went-back')
   })
 
-  it('is not sold at a price that was edited before', () => {
+  it('is not sold at an outdated price', () => {
     expect(broken(steps([ticketType()], [ticketType(2_000)], open))).toContain('sold-past-an-edit')
     expect(broken(steps([ticketType()], open, [ticketType(2_000)], commit))).toEqual([])
   })
@@ -180,31 +180,31 @@ describe('a season ticket', () => {
   })
 })
 
-describe('what was told', () => {
+describe('a reported outcome', () => {
   const sale = steps([ticketType()], open, commit)
   const nothing = steps([ticketType()], open)
 
-  it('is kept: a success is there, a failure is not, silence may be either', () => {
+  it('matches the store: a success is present, a failure is absent, and an unknown outcome may be either', () => {
     expect(broken(sale, [attempt(makes('o1'), 'ok')])).toEqual([])
     expect(broken(nothing, [attempt(makes('o1'), 'refused')])).toEqual([])
     for (const seen of [sale, nothing]) expect(broken(seen, [attempt(makes('o1'), 'unknown')])).toEqual([])
   })
 
-  it('is broken by a success that is not there', () => {
+  it('is violated by a success that is missing from the store', () => {
     expect(broken(nothing, [attempt(makes('o1'), 'ok')])).toEqual(['acknowledged-and-lost'])
   })
 
-  it('is broken by a failure that is', () => {
+  it('is violated by a failure that is in the store', () => {
     expect(broken(sale, [attempt(makes('o1'), 'refused')])).toEqual(['told-no-and-done'])
   })
 
-  it('is broken by a tombstone that rises', () => {
+  it('is violated by an order that replaces its tombstone', () => {
     const buried = put('order:o1', { orderId: 'o1', status: 'abandoned' })
     const rules = broken(steps([ticketType()], open, [buried], commit), [attempt(makes('o1'), 'refused')])
     expect(rules).toEqual(expect.arrayContaining(['order-rose', 'told-no-and-done']))
   })
 
-  it('is what was told last: silence, and then a certainty', () => {
+  it('is the last one reported, when an unknown outcome is followed by a definite one', () => {
     const silence = attempt(makes('o1'), 'unknown', [0, 2_000])
     expect(broken(sale, [silence, attempt(makes('o1'), 'ok', [2_000, 3_000])])).toEqual([])
     expect(broken(sale, [silence, attempt(makes('o1'), 'refused', [2_000, 3_000])])).toEqual([
@@ -214,14 +214,14 @@ describe('what was told', () => {
     expect(broken(sale, [attempt(makes('o1'), 'refused', [0, 900]), later])).toEqual([])
   })
 
-  it('counts a change of a basket by the mark it left', () => {
+  it('identifies a basket change by the mark it left', () => {
     const changes: Subject = { does: 'change-basket', basketId: 'b1' }
     const seen = steps([ticketType()], open, [basket('b1', [1], 's2')], [basket('b1', [1], 's2')])
     expect(broken(seen, [attempt(changes, 'ok', [0, 10_000], 's2')])).toEqual([])
     expect(broken(seen, [attempt(changes, 'ok', [0, 10_000], 's3')])).toEqual(['acknowledged-and-lost'])
   })
 
-  it('lets a late copy open a basket once more, if it is gone in the end', () => {
+  it('lets a late copy reopen a basket, provided it is gone at the end', () => {
     const opens: Subject = { does: 'open-basket', basketId: 'b1' }
     const over = [gone(claimKey(1)), gone('basket:T01:b1')]
     const opened = attempt(opens, 'ok', [0, 10_000])
@@ -229,7 +229,7 @@ describe('what was told', () => {
     expect(broken(steps([ticketType()], open, over, open), [opened])).toContain('done-twice')
   })
 
-  it('lets no basket open again that was let go, unless its lease is needed by another', () => {
+  it('does not let a released basket reopen, unless another basket needs its lease', () => {
     const letsGo: Subject = { does: 'close-basket', basketId: 'b1' }
     const over = [gone(claimKey(1)), gone('basket:T01:b1')]
     const other = [held(2, 'b2'), basket('b2', [2])]
@@ -238,11 +238,11 @@ describe('what was told', () => {
     const late = steps([ticketType()], open, over, meanwhile, open, over)
     expect(broken(late, tried)).toEqual(['let-go-and-opened-again'])
     expect(broken(steps([ticketType()], [...open, ...other], over, meanwhile, open, over), tried)).toEqual([])
-    // Allowed: the basket reopens before the cashier is told that the places are free.
+    // Allowed: the basket reopens before the cashier is told that the places are released.
     expect(broken(steps([ticketType()], open, over, open, over, meanwhile), tried)).toEqual([])
   })
 
-  it('is what was done, where the mark is an earlier one: to nothing but a drop of what was freed already', () => {
+  it('may carry an earlier mark only for a drop of places that were already freed', () => {
     const changes: Subject = { does: 'change-basket', basketId: 'b1' }
     const seen = steps([ticketType()], open)
     const dropped = { ...attempt(changes, 'ok', [5_000, 6_000], 's1'), operation: 'drop' }
@@ -250,7 +250,7 @@ describe('what was told', () => {
     expect(broken(seen, [{ ...dropped, operation: 'add' }])).toEqual(['before-it-was-asked'])
   })
 
-  it('may have been done long before a terminal finds it done when it recovers', () => {
+  it('may have taken effect long before a recovering terminal finds it', () => {
     const refund: Subject = { does: 'change-order', orderId: 'o1', operationId: 'p1' }
     const refunded = [order('o1', [1], { operations: ['p1'] })]
     const seen = steps([ticketType()], open, commit, refunded, [held(3, 'b3'), basket('b3', [3], 's3')])
@@ -263,7 +263,7 @@ describe('what was told', () => {
     ])
   })
 
-  it('may be an earlier mark that was seen late', () => {
+  it('may carry an earlier mark that was observed late', () => {
     const changes: Subject = { does: 'change-basket', basketId: 'b1' }
     const freed = [gone(claimKey(2)), basket('b1', [1], 's2')]
     const other = [held(3, 'b3'), basket('b3', [3], 's3')]
@@ -275,7 +275,7 @@ describe('what was told', () => {
     expect(broken(seen, [held3, { ...dropped, operation: 'add' }])).toEqual(['real-time-order'])
   })
 
-  it('finds an operation in its order once', () => {
+  it('requires an operation to appear once in its order', () => {
     const collect: Subject = { does: 'change-order', orderId: 'o1', operationId: 'p1' }
     const collected = [order('o1', [1], { operations: ['p1'] })]
     expect(broken(steps([ticketType()], open, commit, collected), [attempt(collect, 'ok')])).toEqual([])
@@ -285,7 +285,7 @@ describe('what was told', () => {
     ).toEqual(['operation-forgotten', 'done-twice'])
   })
 
-  it('is in the order of time', () => {
+  it('respects real-time order', () => {
     const seen = steps([ticketType()], [sold(1, 'o1'), order('o1', [1])], [sold(2, 'o2'), order('o2', [2])])
     const first = attempt(makes('o1'), 'ok', [1_050, 1_150])
     expect(broken(seen, [first, attempt(makes('o2'), 'ok', [1_160, 1_300])])).toEqual([])
@@ -294,12 +294,12 @@ describe('what was told', () => {
     expect(broken(seen, [attempt(makes('o1'), 'ok', [1_500, 1_600])])).toEqual(['before-it-was-asked'])
   })
 
-  it('is a word, and no exception', () => {
+  it('is a result or a refusal, never an exception', () => {
     expect(broken(nothing, [attempt(makes('o1'), 'broken')])).toEqual(['threw'])
   })
 })
 
-it('says that a store has forgotten what it had confirmed', () => {
+it('reports a store that has lost confirmed writes', () => {
   const orderId = '0190a000-0000-7000-8000-000000000002'
   const sale = { revision: 4, at: 1_200, changes: [sold(1, orderId), order(orderId, [1])] }
   const told = attempt(makes(orderId), 'ok', [1_150, 1_250])
@@ -307,8 +307,8 @@ it('says that a store has forgotten what it had confirmed', () => {
   expect(rules).toEqual(['acknowledged-and-lost', 'confirmed-and-gone'])
 })
 
-describe('what is wrong', () => {
-  it('names its keys, their revisions, and who attempted what with them', () => {
+describe('a violation', () => {
+  it('lists its keys, their revisions, and the attempts that involve them', () => {
     const orderId = '0190a000-0000-7000-8000-000000000001'
     const seen = steps([ticketType()], open, [sold(1, orderId), order(orderId, [1]), gone('basket:T01:b1')])
     const tried = [attempt(makes(orderId), 'refused', [1_150, 1_300])]
@@ -330,7 +330,7 @@ describe('what is wrong', () => {
   })
 })
 
-describe('the end', () => {
+describe('the final state', () => {
   const seen = steps([ticketType()], open)
   const picture = {
     terminalId: 'T01',
@@ -339,7 +339,7 @@ describe('the end', () => {
     baskets: new Map([['basket:T01:b1', 3]]),
   }
 
-  it('is the same for the witness, the store and the tills', () => {
+  it('is the same for the observer, the store and the tills', () => {
     expect(broken(seen, [], { pictures: [picture] })).toEqual([])
     expect(broken(seen, [], { finally: new Map() })).toEqual(['witness-differs'])
     expect(broken(seen, [], { pictures: [{ ...picture, claims: new Map() }] })).toEqual(['replica-differs'])
@@ -347,7 +347,7 @@ describe('the end', () => {
   })
 })
 
-it('leaves an order the place that it gave back once and bought again', () => {
+it('lets an order keep a place that it returned and bought again', () => {
   const refunds = [{ lines: [place(1)] }]
   const bought = [line(1), line(2), line(1)]
   expect(livePlaces({ status: 'sold', lines: bought, refunds })).toEqual([claimKey(2), claimKey(1)])

@@ -9,7 +9,7 @@ export interface Effect {
 
 /** The creation of a basket. */
 export interface BasketOpening extends Effect {
-  /** Its lease carried another basket at the time, so the lease could not be revoked. */
+  /** Its lease was shared with another basket at the time, so it could not be revoked. */
   leaseIsShared: boolean
 }
 
@@ -19,7 +19,7 @@ export interface Effects {
   made: Map<string, Effect[]>
   /** Each time an operation was written into an order, by order and operation. */
   changed: Map<string, Effect[]>
-  /** Each time the audit trail says that a step was carried out, by its id. */
+  /** Each time the audit trail recorded a step, by its id. */
   administered: Map<string, Effect[]>
   /** Each time a step's key was written, by its id. */
   keyed: Map<string, Effect[]>
@@ -27,7 +27,7 @@ export interface Effects {
   people: Map<string, Effect[]>
   opened: Map<string, BasketOpening[]>
   closed: Map<string, Effect[]>
-  /** Each time a basket took on the mark of a step, by basket and mark. */
+  /** Each time a step's mark was written to a basket, by basket and mark. */
   stepped: Map<string, Effect[]>
 }
 
@@ -55,7 +55,7 @@ export function operationsOf(value: Record<string, unknown> | undefined): string
   )
 }
 
-/** Writes down what a revision did. */
+/** Records a revision's effects. */
 export function noteEffects(effects: Effects, step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): void {
   const { revision, at } = step
   const noteAs = <E extends Effect>(map: Map<string, E[]>, id: string, effect: E) => {

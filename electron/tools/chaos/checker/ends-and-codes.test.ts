@@ -16,7 +16,7 @@ const put = (key: string, value: object): HistoryWrite => ({
 const gone = (key: string): HistoryWrite => ({ key, value: undefined, leaseId: undefined })
 const instant = (seconds: number) => new Date(1_800_000_000_000 + seconds * 1_000).toISOString()
 
-/** The rules that are broken on the way from revision to revision. */
+/** The rules that this sequence of revisions breaks. */
 function broken(
   rule: (step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace) => ChaosViolation[],
   ...revisions: HistoryWrite[][]
@@ -32,7 +32,7 @@ function broken(
   })
 }
 
-describe('what is let go by time', () => {
+describe('an expiring reservation or block', () => {
   const heard = (terminalId: string, seconds: number) =>
     put(`presence:${terminalId}`, { clock: instant(seconds) })
   const reserved = put('order:o1', { status: 'reserved', reservedUntil: instant(60) })
@@ -45,35 +45,35 @@ describe('what is let go by time', () => {
     return broken((step, _, after) => ends.violations(step, after), ...revisions)
   }
 
-  it('is over on every clock', () => {
+  it('has expired once its deadline has passed on every clock', () => {
     expect(judged([heard('T01', 61)], [heard('T02', 60)], [reserved], expired(61))).toEqual([])
     expect(judged([reserved], [heard('T01', 50)], [heard('T01', 61)], expired(61))).toEqual([])
   })
 
-  it('is not over while another terminal’s clock has not come to it', () => {
+  it('has not expired while another terminal’s clock is before the deadline', () => {
     expect(judged([heard('T01', 61)], [heard('T02', 59)], [reserved], expired(61))).toEqual(['ended-early'])
   })
 
-  it('is not over before the clock of whoever lets it go', () => {
+  it('has not expired while the releasing terminal’s clock is before the deadline', () => {
     expect(judged([heard('T01', 61)], [reserved], expired(59))).toEqual(['ended-early'])
   })
 
-  it('was over once a terminal that was behind is gone', () => {
+  it('has expired once a terminal with a slow clock has left', () => {
     const revisions = [[heard('T01', 61)], [heard('T02', 5)], [reserved], [gone('presence:T02')]]
     expect(judged(...revisions, expired(61))).toEqual([])
   })
 
-  it('is not over any more once it was given another end', () => {
+  it('is no longer expired after it is extended', () => {
     const later = put('order:o1', { status: 'reserved', reservedUntil: instant(90) })
     expect(judged([heard('T01', 61)], [reserved], [later], expired(91))).toEqual(['ended-early'])
   })
 
-  it('may be let go by somebody at any time', () => {
+  it('may be released manually at any time', () => {
     const letGo = [put('order:o1', { status: 'released' }), put('audit:T01:1', { action: 'let-go' })]
     expect(judged([heard('T01', 1)], [reserved], letGo)).toEqual([])
   })
 
-  it('is a timed block too', () => {
+  it('follows the same rules when it is a timed block', () => {
     const block = put('claim:gala:hall:000001', { state: 'block', releaseAt: instant(60) })
     const record = put('audit:T01:1', { terminalId: 'T01', action: 'block-ran-out', at: instant(61) })
     const released = [gone('claim:gala:hall:000001'), record]
@@ -89,13 +89,13 @@ describe('vouchers and gift cards', () => {
   const voucher = (uses: number) => put('voucher:TENTH', { uses })
   const gift = (balanceMinor: number) => put('gift:G1', { balanceMinor })
 
-  it('move with the order that takes them', () => {
+  it('change together with the order that uses them', () => {
     expect(broken(codeViolations, [voucher(0)], [used, voucher(1)])).toEqual([])
     const order = put('order:o1', { status: 'sold', lines: [line], payments: [paid] })
     expect(broken(codeViolations, [gift(500)], [order, gift(200)])).toEqual([])
   })
 
-  it('are taken while a device is asked for the rest, and come back when nothing comes of it', () => {
+  it('are debited while a card payment for the balance is pending, and restored if it fails', () => {
     const withGift = (status: string, payment: string) =>
       put('order:o1', { status, lines: [line], payments: [{ ...paid, status: payment }] })
     const begun = [withGift('paying', 'pending'), gift(200)]
@@ -106,13 +106,13 @@ describe('vouchers and gift cards', () => {
     expect(broken(codeViolations, [gift(500)], begun, [letGo])).toEqual(['code-not-moved'])
   })
 
-  it('are not used by two orders for one use', () => {
+  it('cannot share one use between two orders', () => {
     const other = put('order:o2', { status: 'sold', lines: [line], discounts: [{ code: 'TENTH' }] })
     const both = [[voucher(0)], [used, voucher(1)], [other, voucher(1)]]
     expect(broken(codeViolations, ...both)).toEqual(['code-not-moved'])
   })
 
-  it('come back with the refund, once', () => {
+  it('are restored by a refund, once', () => {
     const refunded = put('order:o1', {
       status: 'sold',
       lines: [line],
@@ -140,11 +140,11 @@ describe('a cancelled event', () => {
     return broken((step, _, after) => cancelled.violations(step, after), ...revisions)
   }
 
-  it('is done with when nobody has a place of it', () => {
+  it('is complete when none of its places is claimed', () => {
     expect(judged([claim], [event(false)], [gone(claim.key)], [event(true)])).toEqual([])
   })
 
-  it('is not done with before, and nothing comes after', () => {
+  it('is not complete before then, and gets no claims afterwards', () => {
     expect(judged([claim], [event(true)])).toEqual(['cancelled-and-had'])
     expect(judged([event(true)], [claim])).toEqual(['cancelled-and-had'])
   })
@@ -165,13 +165,13 @@ describe('a move to another plan', () => {
   const moved = (done: boolean) => [on('new'), put('event:e', { eventId: 'e', move: { done } })]
   const judged = (...revisions: HistoryWrite[][]) => broken(planViolations, venue, ...revisions)
 
-  it('may leave a guest on a vanished seat only until it is done', () => {
+  it('may leave a customer on a removed seat only until it is complete', () => {
     const seated = [order([1], { moves: [{}] }), sold(1), gone('claim:e:a:000000')]
     expect(judged(moved(false), seated, moved(true))).toEqual([])
     expect(judged(moved(true))).toEqual(['left-on-vanished-seat'])
   })
 
-  it('brings no refunded ticket back, and lets nobody buy a vanished seat', () => {
+  it('restores no refunded ticket, and does not let anyone buy a removed seat', () => {
     const refunded = [order([]), gone('claim:e:a:000000')]
     expect(judged(refunded, [order([1], { moves: [{}] })])).toEqual(['moved-more-or-fewer'])
     expect(judged(refunded, moved(true), [sold(0)])).toEqual(['no-such-seat'])

@@ -12,8 +12,8 @@ function endOf({ value }: ChaosRecord): number | undefined {
 }
 
 /**
- * Checks that a reservation or timed block expires only after its end has passed on every clock. That means the
- * releasing terminal's clock and, at some revision since the end was set, the last heartbeats of all terminals that
+ * Checks that a reservation or timed block expires only after its deadline has passed on every clock. That means the
+ * releasing terminal's clock and, at some revision since the deadline was set, the last heartbeats of all terminals that
  * were running then.
  */
 export class Ends {

@@ -11,7 +11,10 @@ const passagesAt = (world: ChaosKeyspace, key: string) =>
   (isKind('entry', key) ? (world.get(key)?.value.passages ?? []) : []) as ChaosPassage[]
 const notIn = (others: ChaosPassage[]) => (one: ChaosPassage) => others.every(({ scanId }) => scanId !== one.scanId)
 
-/** An entry only grows. Nobody leaves in a campaign, so a second passage needs an usher's word, or a door that was alone. */
+/**
+ * An entry is append-only. No one exits in a chaos test, so a second admission requires an usher's override or an offline
+ * door.
+ */
 export function entryViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
   return changes.flatMap(({ key }) => {
     const [was, is] = [passagesAt(before, key), passagesAt(after, key)]
@@ -26,7 +29,7 @@ export function entryViolations({ revision, changes }: HistoryStep, before: Chao
   })
 }
 
-/** At the end, whoever was let in is recorded once, and whoever was turned away is not. */
+/** Checks that, at the end, every admission is recorded once and no rejected scan is recorded. */
 export function admissionViolations(attempts: readonly ChaosAttempt[], world: ChaosKeyspace): ChaosViolation[] {
   const recorded = [...world.keys()].flatMap(key => passagesAt(world, key))
   return attempts.flatMap(({ id, subject, outcome, stepId: result }): ChaosViolation[] => {

@@ -21,16 +21,16 @@ export type { ChaosViolation } from './world'
 /** How many violations get a trail. Later violations mostly have the same cause as the first few. */
 const toldWithTrail = 20
 
-/** What a history shows. */
+/** The result of checking a history. */
 export interface ChaosVerdict {
   /** How many orders were created. */
   orders: number
-  /** Attempts whose outcome nobody was told. */
+  /** Attempts with no reported outcome. */
   ambiguous: number
   violations: ChaosViolation[]
 }
 
-/** Checks a whole history against the design's promises. Nothing is read but the history. */
+/** Checks a whole history against the design's guarantees, using only the history. */
 export function check(history: ChaosHistory): ChaosVerdict {
   const { attempts, steps } = history
   const effects = noEffects()
@@ -96,7 +96,7 @@ function forgottenViolations({ forgotten }: ChaosHistory): ChaosViolation[] {
     }))
 }
 
-/** At the end the observer, the store and every terminal's picture must agree. */
+/** At the end, the observer, the store and every terminal's view must agree. */
 function endViolations(history: ChaosHistory, world: ChaosKeyspace): ChaosViolation[] {
   const other = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
   const seen = new Map<string, string>()

@@ -1,7 +1,7 @@
 import type { HistoryStep } from '../history'
 import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
-/** Checks that a place which is taken from a block keeps that block, and that nobody gets it on its way back. */
+/** Checks that a place taken from a block stays linked to that block, and cannot be claimed while it is returning to it. */
 export function lentViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
   return changes.flatMap(({ key }): ChaosViolation[] => {
     if (!isKind('claim', key)) return []

@@ -1,7 +1,7 @@
 import type { ChaosAttempt, HistoryStep } from '../history'
 import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
-/** A postponement begins at the start that its event had, and changes no place and no order. */
+/** Checks that a postponement records the event's previous start, and changes no place or order. */
 export function postponementViolations(
   { revision, changes }: HistoryStep,
   before: ChaosKeyspace,
@@ -19,7 +19,10 @@ export function postponementViolations(
   })
 }
 
-/** At the end, at most one order replaces the tickets that a step took, and it is the one that every guest was given. */
+/**
+ * Checks that, at the end, at most one order replaces the tickets that a step removed, and that every successful attempt
+ * returned that order.
+ */
 export function rebookingViolations(attempts: readonly ChaosAttempt[], world: ChaosKeyspace): ChaosViolation[] {
   const made = new Map<string, string[]>()
   for (const { value } of world.values())

@@ -3,8 +3,8 @@ import { changeOf, type Effect, type Effects, stepOf } from './effects'
 import type { ChaosViolation } from './world'
 
 /*
- * Compares reported outcomes with the store: an acknowledged success took effect once, a definite failure never,
- * anything else at most once. Attempts at the same operation are judged together, and the last answer counts.
+ * Compares reported outcomes with the store: an acknowledged success must have taken effect once, a definite failure
+ * never, and anything else at most once. Attempts at the same operation are judged together, using the last result.
  */
 
 /** The attempts at one operation, and each time it took effect. */
@@ -55,8 +55,8 @@ export function judgeOutcomes(
 }
 
 /**
- * Dropping a place that somebody else freed succeeds without a write, and returns the mark of an earlier change. A drop
- * generates its own mark, so a mark that existed before the drop began is not its own.
+ * Dropping a place that has already been freed succeeds without a write, and returns the mark of an earlier change. A
+ * drop generates its own mark, so a mark that existed before the drop began is not its own.
  */
 function isEarlierMark(
   { attempt, startedAt, revision }: Acknowledged,
@@ -106,8 +106,8 @@ function mattersOf(attempts: readonly ChaosAttempt[], effects: Effects): Attempt
 }
 
 /**
- * A terminal resends an unanswered opening, and the late copy may reopen the basket after it ended. That basket is on a
- * lease that nobody uses or renews: it takes a seat from nobody, and must be gone at the end.
+ * A terminal resends an unanswered request to open a basket, and the late copy may reopen the basket after it has ended.
+ * That basket's lease is no longer used or renewed, so it takes no seat from anyone and must be gone at the end.
  */
 function openedBy(effects: Effects, basketId: string): readonly Effect[] {
   const opened = effects.opened.get(basketId) ?? []
@@ -131,7 +131,7 @@ function reopened(
   { opened }: Effects,
   acknowledged: readonly Acknowledged[],
 ): ChaosViolation[] {
-  /** The observer may lag. A revision is surely after `time` if it follows an operation that began after `time`. */
+  /** The observer may lag. A revision is definitely after `time` if it follows an operation that began after `time`. */
   const isAfter = (revision: number, time: number) =>
     acknowledged.some(other => other.startedAt > time && other.revision < revision)
   return attempts.flatMap(({ id, subject, outcome, endedAt }) => {

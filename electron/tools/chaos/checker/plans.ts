@@ -3,8 +3,8 @@ import { livePlaces } from './orders'
 import { isKind, isMovedIn, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /*
- * Checks moves to another plan: a move leaves each order with as many places as it had, nobody takes a seat that the
- * plan does not have, and once a move is done nobody is left on one.
+ * Checks moves to another plan: each order keeps the same number of places, no seat missing from the plan is claimed, and
+ * no order is left on such a seat once the move is complete.
  */
 
 /** `before` and `after` are the store before and after this revision. */

@@ -31,7 +31,7 @@ export function priceViolations({ revision, changes }: HistoryStep, before: Chao
   })
 }
 
-/** What a ticket costs alone. A date of a season ticket records that beside its share. */
+/** A ticket's single price. A season ticket records it for each date, alongside that date's share. */
 const singleMinor = ({ season, priceMinor }: ChaosTicketLine) => season?.singleMinor ?? priceMinor
 
 function hasListedPrice(line: ChaosTicketLine, world: ChaosKeyspace): boolean {

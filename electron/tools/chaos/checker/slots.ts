@@ -13,14 +13,14 @@ const steps: Record<string, readonly string[]> = {
   reservation: ['free', 'reservation', 'sale'],
   sale: ['free', 'sale', 'reservation'],
   block: ['free', 'block', 'hold'],
-  // A block that a move to another plan keeps for a guest.
+  // A block that holds a seat for a customer during a move to another plan.
   kept: ['free', 'reservation', 'sale'],
 }
 
 const stateOf = (claim: ChaosRecord | undefined) =>
   claim?.value.keptInsteadOf ? 'kept' : String(claim?.value.state ?? 'free')
 
-/** The key of the claim's basket or order. A block owns itself, unless its event keeps it for a guest. */
+/** The key of the claim's basket or order. A block owns itself, unless its event is holding it for a customer. */
 function ownerOf(key: string, claim: ChaosRecord | undefined): string | undefined {
   if (!claim) return undefined
   const { state, terminalId, basketId, orderId } = claim.value

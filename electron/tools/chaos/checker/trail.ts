@@ -10,8 +10,8 @@ const namedKey =
   /\b(?:claim|basket|order|ledger|ticket|event|drawer|movement|closing|wish):[^\s,;()]*[^\s,;():]/g
 
 /**
- * Lists the writes and attempts that involve the keys and ids in `about`, in the order observed: the starting point for
- * debugging. Times are in milliseconds of the campaign.
+ * Lists the writes and attempts that involve the keys and ids in `about`, in the order observed, as a starting point for
+ * debugging. Times are in milliseconds since the chaos test began.
  */
 export function trailOf(about: string, { steps, attempts }: Pick<ChaosHistory, 'steps' | 'attempts'>): string[] {
   const ids = new Set(about.match(drawnId))
@@ -47,7 +47,7 @@ function beginningAndEnd({ id, operation, startedAt, endedAt, outcome, code }: C
   return [begins, { at: endedAt, says: `${id} is told ${code?.split('\n')[0] ?? outcome} on “${operation}”` }]
 }
 
-/** A key as a revision left it, in few words. */
+/** A short description of a key's state after a revision. */
 function stands({ key, value, leaseId }: HistoryWrite): string {
   if (value === undefined) return `${key} is gone`
   const { state, status, terminalId, basketId, orderId, operations, stepId, ...rest } = parsed(value) ?? {}

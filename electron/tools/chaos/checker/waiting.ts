@@ -2,11 +2,11 @@ import type { HistoryStep } from '../history'
 import { claimOf, isKind, type ChaosViolation, type ChaosKeyspace } from './world'
 
 /**
- * Checks that each wish gets one offer, in its turn, and that others leave enough places for those who wait. In a
- * campaign, one event with one area has a list, and each wish is for one place.
+ * Checks that each entry gets one offer, in order, and that other sales leave enough places for those waiting. In a chaos
+ * test, a single one-area event has a list, and each entry is for one place.
  */
 export class WaitingLine {
-  /** The keys of the wishes without an offer, in the order in which they were written. */
+  /** The keys of the entries without an offer, in the order in which they were written. */
   readonly #line = new Set<string>()
 
   violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
@@ -34,7 +34,7 @@ export class WaitingLine {
   }
 }
 
-/** How many places are free in a claim's area. */
+/** How many places are available in a claim's area. */
 function freeBeside(claim: string, world: ChaosKeyspace): number {
   const [, eventId = '', areaId = ''] = claim.split(':')
   const length = Number(world.get(`area:${eventId}:${areaId}`)?.value.capacity)

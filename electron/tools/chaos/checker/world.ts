@@ -3,9 +3,9 @@ import type { HistoryStep } from '../history'
 /** A broken rule, and its consequence at the counter. */
 export interface ChaosViolation {
   rule: string
-  /** `other`: a rule of the design is broken, whether or not somebody noticed. */
+  /** `other` means that a design rule was broken, whether or not users would notice. */
   counts: 'oversold' | 'lost' | 'duplicated' | 'other'
-  /** Where it happened, when it happened at a revision. */
+  /** The revision at which it happened, if any. */
   revision?: number
   /** The keys or attempts it is about, and what was found. */
   about: string
@@ -36,7 +36,7 @@ export interface ChaosTicketLine extends PlaceRef {
   season?: { packageId: string; holderId: string; zone: string; priceType: string; singleMinor: number }
 }
 
-/** @returns the value, or undefined when it is no JSON object. */
+/** @returns the value, or undefined if it is not a JSON object. */
 export function parsed(text: string): Record<string, unknown> | undefined {
   try {
     const json: unknown = JSON.parse(text)
@@ -59,13 +59,13 @@ export function linesOf(value: Record<string, unknown>): ChaosTicketLine[] {
   })
 }
 
-/** Whether a write took an order through a move to another plan. */
+/** Whether a write moved an order to another plan. */
 export function isMovedIn(was: Record<string, unknown> | undefined, is: Record<string, unknown> | undefined) {
   const movesOf = (order: typeof was) => (Array.isArray(order?.moves) ? order.moves.length : 0)
   return movesOf(is) > movesOf(was)
 }
 
-/** The key of a place's claim. A campaign's ids need no encoding. */
+/** The key of a place's claim. The chaos test's ids need no encoding. */
 export const claimOf = ({ eventId, areaId, slot }: PlaceRef) =>
   `claim:${eventId}:${areaId}:${String(slot).padStart(6, '0')}`
 

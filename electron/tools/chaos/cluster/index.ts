@@ -14,17 +14,17 @@ import type { NodeAddress, NodeTasks } from './nodes-process'
 /** How long a new node may take to catch up before it votes. */
 const catchUpMs = 60_000
 
-/** A cluster that a campaign may do anything to. */
+/** A cluster that the chaos test can freely disrupt. */
 export interface ChaosCluster extends AsyncDisposable {
   readonly nodes: readonly NodeAddress[]
   readonly endpoints: string[]
   readonly quotaBytes: number
-  /** Directly to the nodes, past every proxy. */
+  /** Connects directly to the nodes, bypassing all proxies. */
   readonly direct: Connection
   kill(node: NodeAddress): Promise<void>
   /**
-   * Starts those of these nodes that the application would start, given what is on the disks now.
-   * @returns the nodes left out: all nodes if a person has to decide
+   * Of these nodes, starts the ones that the application would start, given the current state of the disks.
+   * @returns the nodes left out, which is all of them if a person has to decide
    */
   revive(...nodes: readonly NodeAddress[]): Promise<NodeAddress[]>
   /** Starts the stopped cluster as if a person had chosen this node's data. @returns the nodes left out */
@@ -41,7 +41,7 @@ export interface ChaosCluster extends AsyncDisposable {
   replace(node: NodeAddress): Promise<void>
   /** The nodes that do not answer as members of the cluster. */
   silent(): Promise<NodeAddress[]>
-  /** Waits until every node answers for the cluster. @throws when one does not in time. */
+  /** Waits until every node responds as a member of the cluster. @throws on timeout. */
   whole(withinMs?: number): Promise<void>
 }
 
@@ -73,7 +73,7 @@ export async function startChaosCluster(options: {
       return nodes.filter(({ name }) => leftOut.includes(name))
     }
     const silent = async () => {
-      // Refreshes the member list, because the connection asks only the members it last heard of.
+      // Refreshes the member list, because the connection only queries the members in its cached list.
       await direct.care.members().catch(() => {})
       const members = await direct.members({ deadlineMs: 1_000 })
       const answering = members.filter(({ answers }) => answers).map(({ endpoint }) => endpoint)

@@ -17,12 +17,12 @@ import { patiently } from '../patiently'
 import { type NodeStartOptions, type StartRule, theRule, whoBegins } from './start-rule'
 
 /*
- * The parent process of a campaign's etcd nodes. The embedded cluster's supervisor restarts a dead node at once; here
- * the campaign decides when. The embedded cluster's own rule and notes still decide which nodes start, and how. The
- * nodes end with this process, and this process ends with the campaign.
+ * The parent process of the chaos test's etcd nodes. The embedded cluster's supervisor restarts a dead node immediately;
+ * here the chaos test decides when. The embedded cluster's own rule and notes still determine which nodes start, and how.
+ * The nodes exit with this process, which exits with the chaos test.
  */
 
-/** Where a node is; its name is stable, its process and its data are not. */
+/** A node's address. Its name is stable, but its process and data are not. */
 export interface NodeAddress {
   name: string
   endpoint: string
@@ -50,7 +50,7 @@ async function begin(beginnings: readonly NodeStartOptions[], cluster = noted.no
   for (const { node, as, flags = [] } of beginnings) {
     if (running.has(node.name)) continue
     const plan = await planNode(cluster, node, { folder: folder(), binary: given.binary, as, isAwaited })
-    // Of a flag that is named twice the last one counts.
+    // If a flag is given twice, the last one wins.
     const child = spawn(
       plan.command,
       [...plan.arguments, `--quota-backend-bytes=${given.quotaBytes}`, ...flags],
@@ -80,7 +80,7 @@ async function end(name: string): Promise<void> {
 }
 
 const tasks = {
-  /** Begins a cluster, and resolves when it answers. */
+  /** Bootstraps a cluster, and resolves when it responds. */
   async found(input: FoundInput): Promise<NodeAddress[]> {
     given = input
     rule = { ...theRule, ...mutants[input.mutant ?? '']?.start }
@@ -108,9 +108,9 @@ const tasks = {
   },
 
   /**
-   * Starts those of these nodes that the rule allows, given what is on the disks now.
+   * Of these nodes, starts the ones that the rule allows, given the current state of the disks.
    * @param goOnWith the node whose data a person chose to continue with
-   * @returns the names of the nodes left out: all nodes if a person has to decide
+   * @returns the names of the nodes left out, which is all of them if a person has to decide
    */
   async start({
     names,
@@ -124,7 +124,7 @@ const tasks = {
     return noted.now.nodes.map(({ name }) => name).filter(name => !may.some(({ node }) => node.name === name))
   },
 
-  /** Starts an empty node that was just added to the cluster. @param beside the members that the cluster knows */
+  /** Starts an empty node that was just added to the cluster. @param beside the cluster's known members */
   async startNewcomer({ name, beside }: { name: string; beside: readonly string[] }): Promise<void> {
     await end(name)
     await rm(nodeDataPath(join(folder(), name)), { recursive: true, force: true })

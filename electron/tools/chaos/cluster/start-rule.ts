@@ -15,8 +15,8 @@ export interface StartRule {
 }
 
 /**
- * The node starts with just enough empty ones for a majority, which can elect no other. So its whole log survives, as in the
- * product's rescue, and the cluster keeps its revisions for the checker.
+ * The node starts with just enough empty nodes to form a majority, so only it can be elected. Its whole log therefore
+ * survives, as in the product's rescue, and the cluster keeps its revisions for the checker.
  */
 function goingOnWith(name: string, nodes: readonly LocalNodeConfig[]): Starting[] {
   const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]
@@ -27,7 +27,7 @@ function goingOnWith(name: string, nodes: readonly LocalNodeConfig[]): Starting[
   ]
 }
 
-/** The embedded cluster's real rule for who starts. */
+/** The embedded cluster's real rule for which nodes start. */
 export const theRule: StartRule = { whoStarts, goingOnWith }
 
 /** @returns no nodes if a person has to decide */

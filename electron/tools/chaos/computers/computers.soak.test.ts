@@ -3,7 +3,7 @@ import { mayMakeNetworks } from '../../testing/computers/network'
 import { runOnComputers } from '.'
 
 it.skipIf(!mayMakeNetworks())(
-  'loses and doubles no order while whole computers and their cables fail (needs network namespaces)',
+  'neither loses nor duplicates orders while whole computers and their links fail (needs network namespaces)',
   { timeout: 900_000 },
   async () => {
     const result = await runOnComputers({ seed: 1, orders: 1, purchases: 0, onProgress: console.log })

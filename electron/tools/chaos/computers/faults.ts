@@ -3,7 +3,7 @@ import type { Random } from '../../../services/demo/venue/random'
 import type { Computer } from '../../testing/computers/computer'
 import { untilCopy } from '../../testing/computers/site'
 
-/** Three computers that vote and sell. */
+/** Three computers, each with a voting node and a till. */
 export interface ComputerFaultContext {
   all: Computer[]
   leader: Computer
@@ -11,7 +11,10 @@ export interface ComputerFaultContext {
   random: Random
 }
 
-/** Strikes, and mends what a person would mend. @returns the milliseconds until the computers that should sell had sold */
+/**
+ * Injects the fault, then makes the repairs that a person would. @returns the milliseconds until every computer that
+ * should be selling had made a sale
+ */
 type ComputerFault = (stage: ComputerFaultContext) => Promise<number>
 
 const besides = ({ all }: ComputerFaultContext, one: Computer) => all.filter(other => other !== one)
@@ -30,7 +33,7 @@ async function powerCut(stage: ComputerFaultContext, one: Computer, whileOff?: (
   return ms
 }
 
-/** The trouble lasts longer than it takes to miss a computer. */
+/** The fault lasts longer than it takes to detect a missing computer. */
 async function trouble(selling: Computer[], end: () => void): Promise<number> {
   const [ms] = await Promise.all([untilSold(selling), pause(5_000)])
   end()

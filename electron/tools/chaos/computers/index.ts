@@ -12,9 +12,9 @@ import { faults, type ComputerFaultContext } from './faults'
 
 interface ComputerChaosOptions {
   seed: number
-  /** Every fault strikes once in a round. Rounds go on until this many orders are made. */
+  /** Every fault is injected once per round. Rounds continue until this many orders have been made. */
   orders: number
-  /** The orders that the venue has before. */
+  /** The number of orders that the venue starts with. */
   purchases: number
   signal?: AbortSignal
   onProgress(sentence: string): void
@@ -22,7 +22,7 @@ interface ComputerChaosOptions {
 
 const betweenSalesMs = 100
 
-/** Builds a venue of three computers while it sells, and then lets whole computers and their cables fail. */
+/** Builds a three-computer venue while selling, then makes whole computers and their links fail. */
 export async function runOnComputers({ seed, orders, purchases, signal, onProgress }: ComputerChaosOptions) {
   await ensureBuilt()
   using site = new Site()
@@ -90,7 +90,7 @@ export async function runOnComputers({ seed, orders, purchases, signal, onProgre
   }
 }
 
-/** @returns how to finish the sale that was under way at the end, so that no outcome stays unknown */
+/** @returns a function that finishes the sale still in flight at the end, so that no outcome stays unknown */
 async function keepSelling(computer: Computer, over: AbortSignal) {
   let trySale = computer.beginSale()
   for (; !over.aborted; await pause(betweenSalesMs))

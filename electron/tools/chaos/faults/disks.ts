@@ -10,15 +10,15 @@ import { junkKey, makeRoom, withAdmin } from './room'
 const behindMs = 1_500
 /** The late node's delay: ample time for the others to elect a leader, if they can without it. */
 const lateMs = 4_000
-/** A node that is silent for this long is replaced. */
+/** A node that is unresponsive for this long is replaced. */
 const silentMs = 10_000
 
-/** The nodes of a cluster, as a power cut finds them: only `whole` and `spoiled` have the last sales. */
+/** The nodes' roles at the time of a power cut. Only `whole` and `spoiled` have the latest sales. */
 interface NodesByDiskState {
   whole: NodeAddress
-  /** The nodes whose disks are damaged: as many as may fail at once. */
+  /** The nodes with damaged disks: as many as the cluster can tolerate losing. */
   spoiled: readonly NodeAddress[]
-  /** Equally many nodes that hang during the last sales. */
+  /** The same number of nodes, which hang during the latest sales. */
   behind: readonly NodeAddress[]
 }
 
@@ -39,8 +39,8 @@ const wipe = ({ dataPath }: NodeAddress) => rm(dataPath, { recursive: true, forc
 const copyPath = ({ dataPath }: NodeAddress) => `${dataPath}.copy`
 
 /**
- * Replaces the nodes that were left out and, as an admin would, any node that stays silent. The node with the last
- * sales stays silent if the others went on without those sales.
+ * Replaces the nodes that were left out and, as an admin would, any node that stays unresponsive. The node with the
+ * latest sales stays unresponsive if the others continued without those sales.
  */
 async function comeBack(arena: ChaosEnvironment, leftOut: readonly NodeAddress[]): Promise<void> {
   const { cluster } = arena
@@ -54,7 +54,7 @@ async function comeBack(arena: ChaosEnvironment, leftOut: readonly NodeAddress[]
   await makeRoom(arena)
 }
 
-/** All nodes die at once, and the only one that has the last sales starts late. */
+/** All nodes die simultaneously, and the only one with the latest sales starts late. */
 async function powerCut(
   arena: ChaosEnvironment,
   { whole, behind }: NodesByDiskState,
@@ -85,7 +85,7 @@ async function copyData({ cluster }: ChaosEnvironment, nodes: readonly NodeAddre
   await each(nodes, cluster.note)
 }
 
-/** Faults of the nodes' data. */
+/** Faults in the nodes' data. */
 export const diskFaults: readonly ChaosFault[] = [
   {
     name: 'disk lost',
@@ -119,7 +119,7 @@ export const diskFaults: readonly ChaosFault[] = [
     },
   },
   {
-    // No node starts by itself then: a person goes on with the one that is left.
+    // No node starts automatically in this case, so a person continues with the surviving one.
     name: 'all disks lost but one',
     async run(arena) {
       const { cluster, observer, strike } = arena

@@ -3,17 +3,17 @@ import type { ChaosCluster } from '../cluster'
 import type { Observer } from '../observer'
 import type { ChaosTerminal } from '../terminals'
 
-/** What a fault works on. */
+/** The environment that a fault acts on. */
 export interface ChaosEnvironment {
   cluster: ChaosCluster
   terminals: readonly ChaosTerminal[]
   observer: Observer
   random: Random
-  /** Records that the fault strikes now; until then the fault only prepares. */
+  /** Records that the fault takes effect now; everything before is preparation. */
   strike(): void
 }
 
-/** A fault, which is healed again when `run` resolves. */
+/** A fault, which has healed by the time `run` resolves. */
 export interface ChaosFault {
   name: string
   run(arena: ChaosEnvironment): Promise<void>

@@ -24,7 +24,7 @@ async function freezeAndThaw({ cluster, strike }: ChaosEnvironment, nodes: reado
   await cluster.whole()
 }
 
-/** Faults of the nodes' processes. */
+/** Faults in the nodes' processes. */
 export const nodeFaults: readonly ChaosFault[] = [
   {
     name: 'node killed',

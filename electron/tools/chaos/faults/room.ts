@@ -43,7 +43,7 @@ export async function makeRoom(arena: ChaosEnvironment): Promise<void> {
   for (const endpoint of cluster.endpoints)
     await patiently(() =>
       withAdmin(endpoint, async admin => {
-        // The size in use is no guide: it may stay high until the next write, and a full store takes none.
+        // The in-use size is unreliable: it may stay high until the next write, and a full store accepts no writes.
         await admin.maintenance.defragment()
         const { dbSize } = await admin.maintenance.status()
         if (Number(dbSize) > roomyBytes) throw new Error(`${endpoint} has no room: ${dbSize} bytes`)

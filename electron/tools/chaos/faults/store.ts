@@ -5,7 +5,7 @@ import { compactNow, junkKey, makeRoom, withAdmin } from './room'
 
 const junkBytes = 1_000_000
 
-/** Faults of the store. */
+/** Faults in the store. */
 export const storeFaults: readonly ChaosFault[] = [
   {
     // Compacts while every till's watch is disconnected, so the revisions it missed are gone when it reconnects.
@@ -16,7 +16,7 @@ export const storeFaults: readonly ChaosFault[] = [
       for (const { proxies } of terminals) for (const proxy of proxies) proxy.refuse()
       for (const { proxies } of terminals) for (const proxy of proxies) proxy.cut()
       await pause(300)
-      // Somebody else's write, so that there is something to miss.
+      // An unrelated write, so that the watches have something to miss.
       await patiently(() =>
         withAdmin(cluster.endpoints[0] ?? '', admin => admin.put(junkKey).value('').exec()),
       )

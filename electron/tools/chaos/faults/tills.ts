@@ -38,7 +38,7 @@ async function killAndStart(arena: ChaosEnvironment, till: ChaosTerminal): Promi
   await till.start()
 }
 
-/** Faults of the terminals, and of the network between them and the nodes. */
+/** Faults in the terminals, and in the network between them and the nodes. */
 export const tillFaults: readonly ChaosFault[] = [
   {
     name: 'answers dropped',
@@ -61,7 +61,7 @@ export const tillFaults: readonly ChaosFault[] = [
   { name: 'long silence', run: arena => weather(arena, 'silence', 12_000) },
   { name: 'terminal killed', run: arena => killAndStart(arena, aTill(arena)) },
   {
-    // Some of the terminal's messages are still under way.
+    // Some of the terminal's messages are still in flight.
     name: 'terminal killed in bad weather',
     async run(arena) {
       const till = aTill(arena)
@@ -71,7 +71,7 @@ export const tillFaults: readonly ChaosFault[] = [
     },
   },
   {
-    // They come back before anything they sent has arrived.
+    // They restart before anything they sent has arrived.
     name: 'terminals killed in silence',
     async run(arena) {
       const tills = some(arena)

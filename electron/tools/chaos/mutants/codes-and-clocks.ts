@@ -5,13 +5,13 @@ import type { Mutant } from './mutant'
 /** A time after every expiry. */
 const late = '9999-12-31T23:59:59.000Z'
 
-/** Sets a heartbeat's clock to `late`, so that it delays no expiry. Nothing else reads that clock. */
+/** Sets a heartbeat's clock to `late`, so that it never delays an expiry. Nothing else reads that clock. */
 const unheeded = (kv: KeyValue): KeyValue =>
   kv.key.startsWith('presence:')
     ? { ...kv, value: JSON.stringify({ ...JSON.parse(kv.value), clock: late }) }
     : kv
 
-/** Shows a terminal all other clocks as `late`, so it decides expiry by its own clock alone. */
+/** Makes every other clock appear as `late`, so that the terminal relies only on its own clock for expiry. */
 function ownClockAlone(connection: Connection): Connection {
   return {
     ...connection,

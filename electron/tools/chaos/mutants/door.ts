@@ -2,7 +2,7 @@ import type { Hunting } from './hunting'
 import { compares, isAbout } from './messages'
 import type { Mutant } from './mutant'
 
-/** Doors hear late of each other's scans. */
+/** Each door receives the other doors' scans with a delay. */
 const crowdedDoors: Hunting = {
   faults: ['answers delayed'],
   operations: ['sell standing places at once', 'let a guest in'],

@@ -6,7 +6,10 @@ export const edits = Object.entries(mutants).flatMap(([name, { edit }]) =>
   edit ? { ...edit, name, path: normalizePath(join(import.meta.dirname, '../../..', edit.file)) } : [],
 )
 
-/** Puts all wrong expressions into one bundle, each behind its name in `CAMPAIGN_MUTANT`. So the product needs no seam. */
+/**
+ * Compiles all mutated expressions into one bundle, each enabled by its name in `CAMPAIGN_MUTANT`, so that production
+ * code needs no test hooks.
+ */
 export const withEdits: Plugin = {
   name: 'mutants',
   enforce: 'pre',

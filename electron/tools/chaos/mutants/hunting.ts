@@ -1,6 +1,6 @@
 import type { ChaosOptions } from '../options'
 
-/** The campaign options that a mutant overrides. */
+/** The chaos test options that a mutant overrides. */
 export type Hunting = Partial<
   Pick<
     ChaosOptions,
@@ -17,8 +17,9 @@ export type Hunting = Partial<
 >
 
 /**
- * A sale's late copies can no longer succeed once its terminal sells again. So each terminal has one slow cashier, who
- * sells uncontested places without a hold (it would expire before the copies arrive) and then asks for the outcome.
+ * Delayed copies of a sale cannot succeed once its terminal makes another sale. Each terminal therefore has one slow
+ * cashier, who sells uncontested places without a hold (which would expire before the copies arrive) and then queries the
+ * outcome.
  */
 export const quietTills: Hunting = {
   faults: ['long silence'],
@@ -30,14 +31,14 @@ export const quietTills: Hunting = {
   leastMs: 40_000,
 }
 
-/** The same, for tills that die in the middle of a sale. */
+/** Like `quietTills`, but the tills crash in the middle of a sale. */
 export const dyingTills: Hunting = {
   ...quietTills,
   faults: ['terminals killed in silence'],
   thinkMs: 2_000,
 }
 
-/** Tills work on the same few orders while delayed answers make their reads stale. */
+/** Tills work on the same few orders while delayed responses make their reads stale. */
 export const crossedTills: Hunting = {
   faults: ['answers delayed'],
   operations: ['hold', 'reserve', 'extend a reservation', 'collect'],
@@ -47,8 +48,8 @@ export const crossedTills: Hunting = {
 }
 
 /**
- * Tills that take the same few seats and let them go at once: the second copy of a hold finds a seat taken, and the
- * first one arrives when it is free again.
+ * Tills hold the same few seats and release them immediately, so a resent hold finds a seat taken, and the original
+ * request arrives once it is available again.
  */
 export const contestedSeats: Hunting = {
   faults: ['messages late'],
@@ -59,7 +60,7 @@ export const contestedSeats: Hunting = {
   leastMs: 15_000,
 }
 
-/** The same few seats are blocked, taken into baskets and released, by tills whose reads are stale. */
+/** Tills with stale reads block, hold and release the same few seats. */
 export const houseSeats: Hunting = {
   faults: ['answers delayed'],
   operations: ['block', 'block a basket', 'unblock', 'unblock into a basket', 'let go'],
@@ -68,7 +69,7 @@ export const houseSeats: Hunting = {
   leastMs: 10_000,
 }
 
-/** Prices change all the time, and tills learn of it late. */
+/** Prices change constantly, and tills see the changes late. */
 export const editedVenue: Hunting = {
   faults: ['answers delayed'],
   operations: ['sell at once', 'edit a price'],
@@ -77,10 +78,10 @@ export const editedVenue: Hunting = {
   leastMs: 15_000,
 }
 
-/** The same while season tickets are sold, whose shares follow the single prices. */
+/** Like `editedVenue`, but selling season tickets, whose price is split in proportion to the single-ticket prices. */
 export const editedSeason: Hunting = { ...editedVenue, operations: ['sell a season ticket', 'edit a price'] }
 
-/** The seats of the pit are sold, refunded and moved all the time. */
+/** Seats in the pit are constantly sold, refunded and moved. */
 export const movingPlans: Hunting = {
   faults: [],
   operations: ['move to the other plan', 'sell or refund a seat of the pit'],
@@ -89,7 +90,7 @@ export const movingPlans: Hunting = {
   leastMs: 20_000,
 }
 
-/** Reservations and blocks expire all the time. (One terminal's clock is wrong in every campaign.) */
+/** Reservations and blocks expire constantly. (Every chaos test has one terminal with a wrong clock.) */
 export const wrongClock: Hunting = {
   faults: [],
   operations: ['hold', 'reserve', 'block for a while'],
@@ -98,7 +99,7 @@ export const wrongClock: Hunting = {
   leastMs: 10_000,
 }
 
-/** Reservations end all the time, and somebody comes with a card for each. */
+/** Reservations expire constantly, and a customer tries to pay for each one by card. */
 export const askedCards: Hunting = {
   faults: [],
   operations: ['hold', 'reserve', 'collect by card'],
@@ -116,7 +117,7 @@ export const contestedCodes: Hunting = {
   leastMs: 10_000,
 }
 
-/** Shifts are short, and every till wants to close them. */
+/** Shifts are short, and all tills race to close them. */
 export const closingTills: Hunting = {
   faults: ['answers delayed'],
   operations: [
@@ -131,16 +132,16 @@ export const closingTills: Hunting = {
   leastMs: 10_000,
 }
 
-/** Tills sell all the time, so any data that a restart loses includes sales. */
+/** Tills sell continuously, so any data lost in a restart includes sales. */
 const busyTills: Hunting = { thinkMs: 50, orders: 0, leastMs: 10_000 }
 
-/** The last sales are only on a node that starts late, and on one that has lost them. */
+/** The latest sales were stored on only two nodes: one starts late, and the other has lost them. */
 export const lostDisk: Hunting = { ...busyTills, faults: ['power cut and a disk lost'] }
 export const olderCopy: Hunting = { ...busyTills, faults: ['power cut and an older copy'] }
-/** The last sales are only on one node. */
+/** The latest sales survive on only one node. */
 export const oneLeft: Hunting = { ...busyTills, faults: ['all disks lost but one'] }
 
-/** The recovery is the tills' work, whatever the number of nodes. */
+/** The tills perform the recovery, so the number of nodes does not matter. */
 const smallVenue: Hunting = { nodes: 1, terminals: 2, faults: [] }
 export const allTillsOn: Hunting = { ...smallVenue, restores: ['all tills on'], orders: 30 }
 export const oneTillAway: Hunting = { ...smallVenue, restores: ['one till away'], orders: 60 }

@@ -11,7 +11,7 @@ import { startMutants } from './start'
 import { waitingMutants } from './waiting'
 import { watchMutants } from './watch'
 
-/** Every mutant, by its name. */
+/** All mutants, by name. */
 export const mutants: Readonly<Record<string, Mutant>> = {
   ...messageMutants,
   ...silenceMutants,

@@ -38,7 +38,7 @@ function without(kind: string, ops: readonly Op[]): Op[] {
     .map(op => (op.op === 'txn' ? { ...op, txn: { ...op.txn, success: without(kind, op.txn.success) } } : op))
 }
 
-/** Sends each ledger update separately, after the order that it counts. */
+/** Sends each update of the terminal's sequences separately, after the order it belongs to. */
 function ledgerApart(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     if (!puts('order', txn.success) || !puts('ledger', txn.success)) return connection.txn(txn, options)
@@ -111,7 +111,7 @@ function leaseChanged(connection: Connection): Connection['txn'] {
   }
 }
 
-/** Makes a refused step look done if the order already has the status that the step wanted. */
+/** Reports a refused step as successful if the order already has the step's target status. */
 function byStatus(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     const result = await connection.txn(txn, options)

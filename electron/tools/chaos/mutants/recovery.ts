@@ -3,7 +3,7 @@ import type { Mutant } from './mutant'
 
 const recovery = 'services/backups/recovery'
 
-/** These rules are kept in a till's own code, where no wrapped connection reaches them. */
+/** These rules are enforced in the till's own code, so wrapping the connection cannot break them. */
 export const recoveryMutants: Record<string, Mutant> = {
   'kind-stays-away': {
     breaks: 'customers’ addresses do not come back after a restore',

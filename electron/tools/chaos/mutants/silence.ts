@@ -3,11 +3,11 @@ import { contestedSeats, dyingTills, type Hunting, quietTills } from './hunting'
 import { isTombstone } from './messages'
 import type { MutantContext, Mutant } from './mutant'
 
-/* Engines that draw the wrong conclusion from an answer that is missing. */
+/* Mutants that draw the wrong conclusion from a missing response. */
 
 const isSilence = (error: unknown) => error instanceof ClusterFailure && error.kind === 'outcome-unknown'
 
-/** Reads what a tombstone's transaction would find, without writing the tombstone. */
+/** Performs the reads of a tombstone transaction without writing the tombstone. */
 async function onlyRead(connection: Connection, txn: Txn): Promise<TxnResult> {
   const result = await connection.txn({ compare: [], success: txn.failure ?? [] })
   const [read] = result.results
@@ -15,7 +15,7 @@ async function onlyRead(connection: Connection, txn: Txn): Promise<TxnResult> {
   return found ? { ...result, succeeded: false } : { ...result, results: [{ op: 'put', count: 1 }] }
 }
 
-/** Resends an unanswered transaction at once, up to `times` times. The caller sees only the last answer. */
+/** Immediately resends a transaction that got no response, up to `times` times. The caller sees only the last response. */
 async function again(connection: Connection, txn: Txn, times: number): Promise<TxnResult> {
   try {
     return await connection.txn(txn)
@@ -61,7 +61,7 @@ export const silenceMutants: Record<string, Mutant> = {
       } catch (error) {
         if (!isSilence(error)) throw error
         const second = await connection.txn(txn)
-        // The mutant believes only a refusal: after a success it still reports the lost answer.
+        // The mutant trusts only a refusal. If the retry succeeds, it still throws the original error.
         if (second.succeeded) throw error
         return second
       }

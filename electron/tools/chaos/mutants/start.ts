@@ -2,7 +2,7 @@ import { whoStarts } from '../../../cluster/etcd/local/who-starts'
 import { lostDisk, olderCopy, oneLeft } from './hunting'
 import type { Mutant } from './mutant'
 
-/** Engines that start nodes which have forgotten what they confirmed. */
+/** Mutants that start nodes which have lost acknowledged writes. */
 export const startMutants: Record<string, Mutant> = {
   'empty-node-votes': {
     breaks: 'every node starts, also one that has lost its data, as if it began the cluster',

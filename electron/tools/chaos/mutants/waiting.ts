@@ -2,7 +2,7 @@ import type { Op } from '../../../cluster/etcd/model'
 import type { Hunting } from './hunting'
 import type { Mutant } from './mutant'
 
-/** Tills hear late of each other's wishes. */
+/** Each till receives the other tills' waiting-list entries with a delay. */
 const hunting: Hunting = {
   faults: ['answers delayed'],
   operations: ['join the waiting list', 'pass an offer on', 'walk in on a full night'],

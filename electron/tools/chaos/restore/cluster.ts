@@ -17,7 +17,7 @@ import type { Age } from './history'
 
 const namespace = 'campaign/'
 
-/** The embedded cluster, which is backed up and restored as the application does it, with an observer for each age. */
+/** Starts the embedded cluster, with an observer for each restore epoch. Backup and restore work as in the application. */
 export async function startRestoredCluster(folder: string, size: 1 | 3 | 5) {
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
   const own = { dataDir: join(folder, 'nodes'), binary, log }
@@ -60,12 +60,12 @@ export async function startRestoredCluster(folder: string, size: 1 | 3 | 5) {
     namespace,
     direct,
     ages,
-    /** The store as the observer has it now. */
+    /** The observer's current view of the store. */
     world,
     /** Waits until the observer has every revision so far. @throws if it has missed one */
     observed,
     backUp: () => saveSnapshot(direct, backup),
-    /** Resolves when the nodes answer again, which is before the recovery. */
+    /** Resolves when the nodes respond again, before recovery begins. */
     async restore(kind: Restore, onStop: () => void): Promise<void> {
       await prepareReplacement(backup, { ...own, revision: 0, seen: await newest(), at: new Date() })
       await observed()

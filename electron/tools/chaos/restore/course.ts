@@ -4,41 +4,41 @@ import type { RestoredCluster } from './cluster'
 import type { ChaosShop } from './shop'
 import type { RestoreTestTill } from './tills'
 
-/** What a restore works on. */
+/** The environment that a restore scenario runs in. */
 export interface RestoreTestContext extends Pick<ChaosOptions, 'faults'> {
   cluster: RestoredCluster
   tills: readonly [RestoreTestTill, ...RestoreTestTill[]]
   shop: ChaosShop
-  /** How many orders are made in each stretch of selling. */
+  /** The number of orders to create in each selling period. */
   orders: number
-  /** Records that a fault strikes now. */
+  /** Records that a fault is being injected now. */
   strike(name: string): void
-  /** Waits until all of these hold. One that does not come true in time makes the run void. */
+  /** Waits until all these conditions hold. If any of them times out, the run is void. */
   until(wanted: CoverageGoals): Promise<void>
 }
 type CoverageGoals = Record<string, () => boolean>
 
-/** The keys of a kind, as the observer has them now. */
+/** The keys of one kind in the observer's current view. */
 export const stored = ({ cluster }: RestoreTestContext, kind: string): ChaosRecord[] =>
   [...cluster.world].flatMap(([key, one]) => (isKind(kind, key) ? one : []))
 
-/** Whether a count has grown since now. */
+/** Returns a predicate that checks whether a count has grown since this call. */
 export function grows(count: () => number, by = 1): () => boolean {
   const from = count()
   return () => count() >= from + by
 }
 
-/** Whether a key of this kind was written since now. */
+/** Returns a predicate that checks whether a key of this kind has been written since this call. */
 const written = (stage: RestoreTestContext, kind: string) =>
   grows(() => Math.max(0, ...stored(stage, kind).map(({ revision }) => revision)))
 
-/** Whether a gift card or a voucher was used since now. */
+/** Returns a predicate that checks whether a gift card or voucher has been used since this call. */
 function codeUsed(stage: RestoreTestContext): () => boolean {
   const kinds = [written(stage, 'gift'), written(stage, 'voucher')]
   return () => kinds.some(isWritten => isWritten())
 }
 
-/** Lets the tills sell for a stretch. It ends by what has happened, so a busy machine only makes it longer. */
+/** Runs one selling period. It ends on progress rather than elapsed time, so it merely takes longer on a busy machine. */
 export const sell = (stage: RestoreTestContext, more: CoverageGoals = {}) =>
   stage.until({
     'enough orders': grows(
@@ -58,7 +58,10 @@ async function switchOn(till: RestoreTestTill): Promise<void> {
 
 export const leftAlone = 'all tills but one killed'
 
-/** Each restore, from the moment at which the backup is old enough, until the tills have sold on. */
+/**
+ * The scenario for each kind of restore. It starts once the backup is old enough and ends after the tills have made more
+ * sales.
+ */
 export const courses: Record<Restore, (stage: RestoreTestContext) => Promise<void>> = {
   async 'all tills on'(stage) {
     const { cluster, tills, shop, strike, until } = stage

@@ -1,39 +1,42 @@
 import type { ChaosAttempt, HistoryStep } from '../history'
 import type { Restore } from '../options'
 
-/** The cluster from one start to the next restore. */
+/** One restore epoch: the life of the cluster from a start to the next restore. */
 export interface Age {
-  /** Undefined for the first age. */
+  /** Undefined for the first epoch. */
   after: Restore | undefined
-  /** The first one has all keys that the cluster began with. */
+  /** The first step contains all the keys that the cluster started with. */
   steps: HistoryStep[]
-  /** When its nodes had stopped (`bench/clock`). */
+  /** The time at which its nodes had stopped (`bench/clock`). */
   endedAt: number
 }
 
-/** A call that orders a ticket. Its payment's reference is its `Idempotency-Key`, so each order names its call. */
+/**
+ * An API call that orders a ticket. Its `Idempotency-Key` is also the payment reference, so each order can be traced to
+ * its call.
+ */
 export interface ShopCall {
   idempotencyKey: string
-  /** The orders that its repetitions were answered with. */
+  /** The ids of the orders returned when the call was repeated. */
   orderIds: Set<string>
 }
 
-/** An email that arrived. Its key names the reader and the cause, so a restore does not change it. */
+/** A delivered email. Its key identifies the recipient and the reason, so it is stable across a restore. */
 export interface ChaosMail {
   key: string
   at: number
 }
 
-/** Everything that the checker of restores looks at. */
+/** The input to the restore checker. */
 export interface RestoreHistory {
   ages: readonly Age[]
   attempts: readonly ChaosAttempt[]
   calls: readonly ShopCall[]
-  /** How often the API served a key after it was revoked. */
+  /** The number of times the API accepted a revoked key. */
   servedRevoked: number
   mails: readonly ChaosMail[]
-  /** When all tills were killed but the one that is away at the next restore. */
+  /** The times at which all tills were killed except the one that is offline for the next restore. */
   leftAloneAt: readonly number[]
-  /** The text of each till's journals at the end. */
+  /** The final contents of each till's journals. */
   journals: ReadonlyMap<string, string>
 }

@@ -19,14 +19,14 @@ import { fewCustomers } from './operations'
 import { openShop } from './shop'
 import { createTill } from './tills'
 
-/** Two stretches of selling come before the first restore. */
+/** Two selling periods precede the first restore. */
 const stretchesOf: Record<Restore, number> = { 'all tills on': 1, 'one till away': 3 }
 const waitsMs = 120_000
 const waitsForEachOrderMs = 1_000
-/** A till rewrites its journals half a second after an erasure, which takes long on a busy machine. */
+/** A till rewrites its journals half a second after an erasure, but this can be slow on a busy machine. */
 const forgetsWithinMs = 90_000
 
-/** Restores a backup while tills sell, and checks the history. @throws Error when the campaign itself could not run. */
+/** Restores a backup while tills are selling, and checks the history. @throws Error if the chaos test itself could not run. */
 export async function runRestores(options: ChaosOptions, restores: readonly Restore[]): Promise<ChaosResult> {
   const { seed, mutant, signal, windows = 3, thinkMs = 150, onProgress } = options
   const began = performance.now()
@@ -83,7 +83,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
   tell('backup taken')
   await first.ask('revokeKey', former.key.keyId)
   const isSettled = grows(() => stored(stage, 'settlement').length)
-  // While its performance sells, a settlement gets through only by luck.
+  // Stop selling first, because a settlement rarely succeeds while its performance is being sold.
   await Promise.all(tills.map(till => till.ask('stop', undefined)))
   await first.ask('settle', undefined)
   await Promise.all(tills.map(till => till.ask('sell', undefined)))
@@ -125,7 +125,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
   })
 }
 
-/** The tills' journals, once they have had the time to forget who was erased last. */
+/** Reads the tills' journals, after allowing time for the most recently erased customer to be removed from them. */
 async function journalsOf({ tills, cluster }: RestoreTestContext): Promise<Map<string, string>> {
   await cluster.observed()
   for (const giveUpAt = performance.now() + forgetsWithinMs; ; await pause(500)) {

@@ -5,7 +5,10 @@ import { keyIn } from '../../../services/mail'
 import { sharedNow } from '../../bench/clock'
 import type { ChaosMail } from './history'
 
-/** Takes every email on the loopback, and notes which message it is. The tests' Exim would have to be installed. */
+/**
+ * Accepts all email on loopback and records which message each one is. Unlike the Exim server used in other tests, it
+ * needs no installation.
+ */
 export async function startMailSink() {
   const mails: ChaosMail[] = []
   const server = createServer(socket => {

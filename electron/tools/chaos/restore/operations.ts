@@ -9,10 +9,13 @@ import type { ChaosOperation } from '../till/operations/operation'
 import { aSale, hasSold } from '../till/operations/steps'
 import { manager } from '../till/window'
 
-/** So many customers always stay. One of as many oldest is erased, because the backup has those. */
+/**
+ * The minimum number of customers to keep. Erasures pick from this many of the oldest customers, because those are in the
+ * backup.
+ */
 export const fewCustomers = 3
 
-/** @throws Refusal while the reports are not ready, or if one of the performances sells meanwhile */
+/** @throws Refusal if the reports are not ready, or if there is a concurrent sale for one of the performances */
 export async function settle(
   { settlements, warehouse }: Pick<Services, 'settlements' | 'warehouse'>,
   eventIds: string[],
@@ -27,7 +30,7 @@ export async function settle(
     await settlements.settle(manager, { operationId: newId(), eventIds, seen, paidBy: 'transfer' })
 }
 
-/** The operations of every campaign, and those that need a whole application. */
+/** The standard chaos test operations, plus those that need the full application. */
 export const operationsOf = ({
   connection,
   customers,
@@ -36,7 +39,7 @@ export const operationsOf = ({
   settlements,
   warehouse,
 }: Services): ChaosOperation[] => [
-  // Erasures need a supply.
+  // Create customers more often, so that there are enough to erase.
   ...operations.map(one => (one.name === 'make a customer' ? { ...one, weight: 4 } : one)),
   {
     name: 'erase a customer',
@@ -64,7 +67,7 @@ export const operationsOf = ({
   {
     name: 'settle a performance',
     weight: 2,
-    // Each till that settles runs a process for its reports.
+    // Only one till settles, because each till that does so runs a reporting process.
     can: window => window.terminal.id === 'T01' && hasSold(window),
     async run(window) {
       const { currency, lines } = aSale(window).order

@@ -12,13 +12,13 @@ type ShopApiKey = { secret: string }
 const orderEveryMs = 700
 const tryRevokedEveryMs = 50
 
-/** A web shop. It orders through whichever till runs, and repeats its calls, also those that were answered. */
+/** A web shop that orders through any running till. It repeats its calls, even those that got a response. */
 export function openShop(key: ShopApiKey, tills: readonly RestoreTestTill[], world: ChaosKeyspace, random: Random) {
   const calls: (ShopCall & { body: unknown })[] = []
   let servedRevoked = 0
   let isOpen = true
 
-  /** @returns undefined without an answer */
+  /** @returns undefined if there is no response */
   async function send(key: ShopApiKey, ...call: Parameters<ReturnType<typeof programAt>>) {
     const apis = tills.flatMap(till => till.api() ?? [])
     return apis.length === 0 ? undefined : programAt(random.pick(apis), key)(...call).catch(() => undefined)
@@ -61,7 +61,7 @@ export function openShop(key: ShopApiKey, tills: readonly RestoreTestTill[], wor
     async repeatAnswered(): Promise<void> {
       for (const call of calls.filter(({ orderIds }) => orderIds.size > 0)) await order(call)
     },
-    /** From now on, another program keeps calling with this key. */
+    /** Starts a second client that keeps calling with this revoked key. */
     goOnWithRevoked(revoked: ShopApiKey): void {
       void keep(tryRevokedEveryMs, async () => {
         if ((await send(revoked, 'GET /events'))?.status === 200) servedRevoked++

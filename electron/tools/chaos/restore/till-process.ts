@@ -13,7 +13,7 @@ import { manager, type ChaosWindow } from '../till/window'
 import { venue } from '../venue'
 import { operationsOf, settle } from './operations'
 
-/* A till of a run with restores: the whole application, with the campaign's cashiers instead of pages. */
+/* A till in a run with restores. It runs the full application, driven by simulated cashiers instead of pages. */
 
 export type TillInput = Omit<ChaosStartInput, 'holdTtlMs' | 'clockAheadMs' | 'operations'>
 
@@ -82,7 +82,7 @@ const tasks = {
     work = windows.map(window => runWindow(window, operationsOf(services()), given.thinkMs, () => working))
   },
 
-  /** Stops the windows, which settle and release what is open. */
+  /** Stops the windows, which first settle and release anything still open. */
   async stop(): Promise<void> {
     working = false
     await Promise.all(work)

@@ -11,7 +11,7 @@ import type { TillInput, TillTasks } from './till-process'
 const answersWithinMs = 180_000
 let bundle: Promise<string> | undefined
 
-/** The campaign's handle on a till, which outlives restarts of its process. */
+/** The chaos test's handle on a till. It stays valid across restarts of the till's process. */
 export async function createTill(folder: string, input: Omit<TillInput, 'dataDir' | 'recordPath' | 'life'>) {
   bundle ??= bundled(join(import.meta.dirname, 'till-process.ts'), [withEdits])
   const script = await bundle
@@ -38,9 +38,9 @@ export async function createTill(folder: string, input: Omit<TillInput, 'dataDir
     id,
     ask,
     kill,
-    /** Undefined while it is off. */
+    /** Undefined while the till is off. */
     api: () => api,
-    /** Resolves when it has recovered. */
+    /** Resolves when the till has finished recovery. */
     async start(): Promise<void> {
       running = startProcess<TillTasks>(script)
       api = await ask('start', { ...input, dataDir, recordPath, life: life++ })

@@ -3,15 +3,15 @@ import type { Random } from '../../../services/demo/venue/random'
 import { tell } from '../../bench/processes'
 
 /**
- * Network faults that act on whole messages; the proxies act on bytes.
- * - `lose-answers`: some messages are carried out and never answered.
- * - `deliver-late`: some arrive after their sender has given up, or even died.
- * - `hush`: none is answered, and all arrive after a killed sender has had time to restart.
- * - `silence`: none is answered, and all arrive after their sender has stopped waiting.
+ * Network faults that affect whole messages, whereas the proxies affect bytes.
+ * - `lose-answers`: some messages are executed but get no response.
+ * - `deliver-late`: some arrive after the sender has given up or even crashed.
+ * - `hush`: none gets a response, and all arrive after a killed sender has had time to restart.
+ * - `silence`: none gets a response, and all arrive after the sender has stopped waiting.
  */
 export type Weather = 'fair' | 'lose-answers' | 'deliver-late' | 'hush' | 'silence'
 
-/** A message that the campaign, as the network, delivers `delayMs` from now. */
+/** A message that the simulated network delivers after `delayMs`. */
 export interface LateMessage {
   late: Txn
   delayMs: number
@@ -19,18 +19,18 @@ export interface LateMessage {
 
 const share = 0.5
 /**
- * A late message arrives after `leastMs` plus up to `spreadMs`. A terminal restarts in two or three seconds; it resends
- * a sale for eight seconds, and then asks for the outcome.
+ * A late message arrives after `leastMs` plus up to `spreadMs`. For comparison, a terminal restarts in two or three
+ * seconds, and retries a sale for eight seconds before querying the outcome.
  */
 const arrival = {
   'deliver-late': { leastMs: 0, spreadMs: 5_000 },
   hush: { leastMs: 8_000, spreadMs: 2_000 },
   silence: { leastMs: 14_000, spreadMs: 4_000 },
 }
-/** How long the sender waits for an answer. */
+/** How long the sender waits for a response. */
 const patienceMs = 150
 
-/** Wraps a connection so that its messages suffer the current `Weather`. */
+/** Wraps a connection so that the current `Weather` affects its messages. */
 export function throughWeather(connection: Connection, weather: () => Weather, random: Random): Connection {
   const noAnswer = () => new ClusterFailure('outcome-unknown', 'The network lost it')
   return {

@@ -7,8 +7,8 @@ import { sharedNow } from '../../bench/clock'
 import type { ChaosAttempt, AttemptOutcome, Subject } from '../history'
 
 /*
- * A terminal's record of its attempts: one line when an attempt begins, one when it ends. Each line goes to the
- * operating system at once, so killing the process loses nothing.
+ * A terminal's log of attempts, with one line when an attempt begins and one when it ends. Writes are unbuffered, so
+ * killing the process loses nothing.
  */
 
 type RecorderLine =
@@ -21,7 +21,7 @@ export type RecordedOutcome<T> =
   | { outcome: 'refused' | 'unknown' | 'broken'; code: string }
 
 export interface Recorder {
-  /** Runs `work` and records its times and outcome. `stepOf` returns the mark that it left in its basket. */
+  /** Runs `work` and records its timing and outcome. `stepOf` returns the marker that the operation left in its basket. */
   attempt<T>(
     operation: string,
     subject: Subject,
@@ -52,7 +52,7 @@ export function openRecorder(path: string): Recorder {
   }
 }
 
-/** Classifies an error as the router does. A transaction that etcd finds malformed is a bug, not a refusal. */
+/** Classifies an error as the router does. A transaction that etcd rejects as malformed is a bug, not a refusal. */
 function wordFor(error: unknown): { outcome: 'refused' | 'unknown' | 'broken'; code: string } {
   const said = error instanceof ClusterFailure && error.reason !== 'malformed' ? refusalOf(error) : error
   if (!isRefusal(said))

@@ -3,7 +3,7 @@ import { letGo } from './operations/baskets'
 import type { ChaosOperation } from './operations/operation'
 import type { ChaosWindow } from './window'
 
-/** Draws operations while `isWorking`, and then settles and releases what is open. */
+/** Runs random operations while `isWorking` is true, then settles and releases anything still open. */
 export async function runWindow(
   window: ChaosWindow,
   known: readonly ChaosOperation[],

@@ -10,7 +10,7 @@ type ChaosTender = Input<'selling', 'commit'>['payments'][number]
 /** The share of payments, and of refunds, that use a gift card. */
 const giftShare = 0.15
 
-/** Cash, or what a gift card has on it and the rest in cash. Every till takes the same few cards. */
+/** Pays in cash, or with a gift card's balance and the rest in cash. All tills use the same few gift cards. */
 export async function tendersFor(
   { terminal, random }: ChaosWindow,
   dueMinor: number,
@@ -38,7 +38,7 @@ export async function cardsFor(window: ChaosWindow, dueMinor: number): Promise<C
   })
 }
 
-/** Which way money goes back. */
+/** Picks a refund method. */
 export function backTo({ random }: ChaosWindow): RefundMethod {
   if (random.next() >= giftShare) return { method: 'cash' }
   return { method: 'gift', code: random.pick(venue.gifts) }

@@ -22,23 +22,23 @@ import { operations } from './operations'
 import { openRecorder, type Recorder } from './recorder'
 import { runWindow } from './run-window'
 
-/* A terminal of a campaign: some windows that sell at random, until they are told to stop or the process is killed. */
+/* A chaos test terminal. Its windows make random sales until they are stopped or the process is killed. */
 
 export interface ChaosStartInput {
   id: string
   namespace: string
-  /** The proxies, one before each node. */
+  /** The proxies, one in front of each node. */
   endpoints: string[]
   dataDir: string
   recordPath: string
   seed: number
-  /** How often this terminal was started before. */
+  /** The number of times this terminal has been started before. */
   life: number
   windows: number
-  /** The mean pause of a window between two operations. */
+  /** A window's mean pause between operations. */
   thinkMs: number
   holdTtlMs: number
-  /** How far its clock is ahead of the right one. */
+  /** How far its clock is ahead of the correct time. */
   clockAheadMs: number
   mutant: string | undefined
   /** Limits the run to the operations with these names. Default: all. */
@@ -92,7 +92,7 @@ async function startUntilReady(input: ChaosStartInput, random: Random): Promise<
   }
 }
 
-/** An order or a step that this terminal's journal has as begun, and its outcome. */
+/** An order or step that this terminal's journal records as started, and its outcome. */
 type PendingOutcome = { subject: Subject; done: boolean | undefined }
 
 async function journalled(dataDir: string): Promise<Map<string, PendingOutcome>> {
@@ -111,7 +111,7 @@ async function journalled(dataDir: string): Promise<Map<string, PendingOutcome>>
   return entries
 }
 
-/** Records the outcome that recovery gave each operation left open before the restart: done, or never. */
+/** Records how recovery resolved each operation that was pending before the restart: completed or abandoned. */
 async function recordRecovery(before: ReadonlyMap<string, PendingOutcome>, dataDir: string): Promise<void> {
   const after = await journalled(dataDir)
   for (const [id, { subject, done }] of before) {
@@ -146,7 +146,10 @@ const tasks = {
     weather = next
   },
 
-  /** Stops the windows, which settle and release what is open. Also stops expiry, so nothing more is written. */
+  /**
+   * Stops the windows, which first settle and release anything still open. Also stops expiry, so that there are no
+   * further writes.
+   */
   async stop(): Promise<void> {
     working = false
     await Promise.all(work)
@@ -158,7 +161,7 @@ const tasks = {
     await presence?.close()
   },
 
-  /** Returns this terminal's picture once it has reached `revision`, or after `withinMs`. */
+  /** Returns this terminal's view of the data once it has reached `revision`, or after `withinMs`. */
   async picture({
     revision,
     withinMs,

@@ -10,14 +10,14 @@ import { venue } from '../venue'
 import type { ChaosDoor } from './door'
 import type { Recorder } from './recorder'
 
-/** A basket as the cashier at a window knows it. */
+/** A cashier's view of a basket. */
 export interface ChaosBasket {
   basketId: string
   orderId: string
   lines: readonly TicketLine[]
 }
 
-/** One cashier with one customer after another: what the operations work on. */
+/** The context for operations: one cashier serving a series of customers. */
 export interface ChaosWindow {
   terminal: Pick<
     TestTerminal,
@@ -34,7 +34,7 @@ export interface ChaosWindow {
     | 'seasons'
     | 'cancelling'
   >
-  /** A run with restores has none. */
+  /** Undefined in a run with restores. */
   door?: ChaosDoor | undefined
   /** The terminal's clock, which may be wrong. */
   clock: Pick<Clock, 'now'>
@@ -42,13 +42,13 @@ export interface ChaosWindow {
   recorder: Recorder
   /** The open baskets, as far as this window knows. */
   held: ChaosBasket[]
-  /** Operations of unknown outcome: the window resends them or asks for the outcome. */
+  /** Operations whose outcome is unknown. The window retries them or queries the outcome. */
   unsettled: { again(): Promise<void>; settle(): Promise<void> }[]
-  /** Orders that were sold here, with the tickets they have left as far as this window was told. */
+  /** Orders sold at this window, with their last known remaining tickets. */
   sold: ChaosSale[]
 }
 
-/** An order as the cashier at a window knows it. */
+/** A cashier's view of an order. */
 export interface ChaosSale {
   order: Order
   /** The tickets that the order still has. */
@@ -78,17 +78,17 @@ export async function tillNow({ selling }: ChaosWindow['terminal']) {
   throw new Error('A feed begins with a snapshot')
 }
 
-/** Fresh ids, as a page draws them. */
+/** New ids, generated as a page would generate them. */
 export const newIds = () => ({ basketId: newId(), orderId: newId() })
 
 /** Whether this terminal shows the gala on the layout with the pit. */
 export const hasPit = ({ replica }: ChaosWindow['terminal']) =>
   replica.state.inventories.get(venue.eventId)?.event?.value.plan?.layoutId === 'pit'
 
-/** How many of the best free seats everybody wants. */
+/** The number of best available seats that all tills compete for. */
 const wantedByAll = 12
 
-/** One to `most` of the best seats that this terminal shows free: every till wants the same. */
+/** Picks between one and `most` of the best seats that this terminal shows as available. All tills compete for the same seats. */
 export function bestSeats({ terminal, random }: ChaosWindow, most: number): PlaceSelection[] {
   const { eventId, hall } = venue
   const area = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)
@@ -107,14 +107,14 @@ export function bestSeats({ terminal, random }: ChaosWindow, most: number): Plac
     .map(slot => ({ pick: 'slot', eventId, areaId: hall.areaId, slot, ticketType, priceType: 'adult' }))
 }
 
-/** Asks for one to `most` adjacent seats of the hall; the engine chooses the best. */
+/** Requests between one and `most` adjacent seats in the hall. The engine chooses the best available. */
 export function bestTogether({ random }: ChaosWindow, most: number): PlaceSelection[] {
   const { eventId, hall } = venue
   const ticketType = random.pick(hall.ticketTypes)
   return [{ pick: 'best', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
 }
 
-/** One to `most` standing places of one of the nights that are sold. */
+/** Requests between one and `most` standing places for one of the performances on sale. */
 export function anyPlaces({ terminal, random }: ChaosWindow, most: number): PlaceSelection[] {
   const nights = [venue, venue.second, venue.calledOff].filter(({ eventId }) => {
     const night = terminal.replica.state.inventories.get(eventId)
@@ -125,7 +125,7 @@ export function anyPlaces({ terminal, random }: ChaosWindow, most: number): Plac
   return [{ pick: 'any', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
 }
 
-/** Seats, named or not, standing places, or both. */
+/** Requests seats (specific or best available), standing places, or both. */
 export function something(window: ChaosWindow, most = 3): PlaceSelection[] {
   const kind = window.random.below(10)
   const places = kind < 6 ? [] : anyPlaces(window, most)

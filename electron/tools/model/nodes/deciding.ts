@@ -12,8 +12,8 @@ import {
 } from './state'
 
 /**
- * A person continues the cluster from one node, and is told which sales that node lacks. The node starts together with
- * as many empty nodes as a majority needs.
+ * An operator restarts the cluster from one node, and is shown which sales that node is missing. The node starts with
+ * enough empty nodes to form a majority.
  */
 export function goOnFrom(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const { disk } = state.nodes[name]
@@ -44,7 +44,7 @@ export function goOnFrom(state: NodeModelState, name: NodeName, keeps: NodeRuleF
   return next
 }
 
-/** What the page says: the sales that the tills' journals have, and this node has not. */
+/** The sales that the page reports as missing, because they are in the tills' journals but not on this node. */
 function told({ confirmed, missing = [] }: NodeModelState, { log }: Disk): Pick<NodeModelState, 'confirmed' | 'missing'> {
   const there = new Set(salesOf(log).map(({ id }) => id))
   const known = [...confirmed, ...missing]
@@ -54,7 +54,7 @@ function told({ confirmed, missing = [] }: NodeModelState, { log }: Disk): Pick<
   }
 }
 
-/** Assigns the other nodes to `members`. Nodes whose noted id is in `members` keep it, and come first. */
+/** Assigns the other nodes to `members`. Nodes whose recorded id is in `members` keep it and come first. */
 function othersOf(state: NodeModelState, name: NodeName, members: readonly number[]): [NodeName, number][] {
   const noted = (other: NodeName) => members.indexOf(state.notes[other]?.member ?? 0)
   const others = nodeNames.filter(other => other !== name)

@@ -7,7 +7,7 @@ import { beyondTheRules, type NodeScenario, scenarios } from './scenarios'
 import { firstState, type NodeFaultBudget, nodeNames, type NodeModelState } from './state'
 import { stepsFrom } from './steps'
 
-/** How the nodes of the embedded cluster are started, replaced and given up: three nodes with logs and votes. */
+/** Models how the embedded cluster's nodes are started, replaced and abandoned, using three nodes with logs and votes. */
 export const nodes: ProtocolModel = {
   title: 'The nodes',
   rules,
@@ -31,7 +31,8 @@ function worldOf({ given = [], faults }: NodeScenario, keeps: RuleFilter, more: 
     olderCopies = [],
     unnotedCopies = false,
   } = faults
-  // A copy that the notes cannot tell from the disk is the one fault that three nodes survive: see `beyondTheRules`.
+  // Restoring a copy that the notes cannot detect already uses up the one fault that three nodes tolerate. See
+  // `beyondTheRules`.
   const further = unnotedCopies ? 0 : more
   const everyNode = Array.from({ length: further }, () => nodeNames).flat()
   const left: NodeFaultBudget = {
@@ -52,7 +53,7 @@ function worldOf({ given = [], faults }: NodeScenario, keeps: RuleFilter, more: 
   }
 }
 
-/** The state after the step that says this. */
+/** The state after the step with this description. */
 function after(state: NodeModelState, says: string, keeps: RuleFilter): NodeModelState {
   const steps = stepsFrom(state, keeps)
   const step = steps.find(each => each.says === says)

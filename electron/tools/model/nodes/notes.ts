@@ -2,11 +2,9 @@ import { agreesAt, leadersDisk } from './raft'
 import type { NodeRuleFilter } from './rules'
 import { type Disk, type NodeName, type ModelNodeNote, newNote, nodeNames, type NodeModelState, withNote } from './state'
 
-/*
- * What `cluster.json` says of the nodes, and what the application makes of it.
- */
+/* The notes that `cluster.json` keeps on each node, and how the application interprets them. */
 
-/** Whether a node has everything it ever confirmed, as far as its log and the notes can say. */
+/** Whether a node is intact, meaning that it has every write it ever acknowledged, judging by its log and the notes. */
 export function isWhole({ nodes, notes }: NodeModelState, name: NodeName, keeps: NodeRuleFilter): boolean {
   const [{ disk }, note] = [nodes[name], notes[name]]
   if (!disk || disk.log.length === 0 || !note || note.isOut) return false
@@ -14,14 +12,14 @@ export function isWhole({ nodes, notes }: NodeModelState, name: NodeName, keeps:
   return !keeps('reachedCompared') || comesAsFarAs(disk, note, keeps)
 }
 
-/** Compares logs as raft does: a later term is ahead, whatever the length. */
+/** Compares logs as Raft does: the log with the later term is ahead, regardless of length. */
 function comesAsFarAs({ log }: Disk, { reached }: ModelNodeNote, keeps: NodeRuleFilter): boolean {
   const term = log.at(-1)?.term ?? 0
   if (!keeps('reachedTerm') || term === reached.term) return log.length >= reached.index
   return term > reached.term
 }
 
-/** Records how far each running node's log has come. */
+/** Records the log position of each running node. */
 export function noteReached(state: NodeModelState): NodeModelState | undefined {
   if (state.application !== 'runs' || !state.leader) return undefined
   const noted = nodeNames.reduce((next, name) => {
@@ -35,7 +33,7 @@ export function noteReached(state: NodeModelState): NodeModelState | undefined {
   return { ...noted, copy: state.copy && { ...state.copy, isOutdated: isOutdated(state, state.copy) } }
 }
 
-/** How far a node's log is the same as what the leader has committed. */
+/** The index up to which a node's log matches the leader's committed entries. */
 function committedOf(state: NodeModelState, disk: Disk): number {
   const leaders = leadersDisk(state)
   let index = Math.min(disk.log.length, state.committed)
@@ -43,7 +41,7 @@ function committedOf(state: NodeModelState, disk: Disk): number {
   return index
 }
 
-/** Whether a copy lacks something that was committed when its node was noted. */
+/** Whether a copy is missing an entry that was already committed when its node's progress was recorded. */
 function isOutdated(state: NodeModelState, copy: NonNullable<NodeModelState['copy']>): boolean {
   const { disk, runs } = state.nodes[copy.of]
   if (copy.isOutdated || !disk || !runs) return copy.isOutdated

@@ -1,7 +1,7 @@
 import { canElect, isMember, leadersDisk, salesOf } from './raft'
 import { nodeNames, type NodeModelState, withNode } from './state'
 
-/** The safety properties, the most serious first. The first violated property names the trace. */
+/** The safety properties, most serious first. A trace is labelled with the first property it violates. */
 const properties: { wrong: string; violated(state: NodeModelState): boolean }[] = [
   {
     wrong: 'a lost sale: it was confirmed, and the node that leads does not have it',

@@ -1,19 +1,17 @@
 import { type Disk, type RaftLogEntry, type NodeName, nodeNames, type NodeModelSale, type NodeModelState, withNode } from './state'
 
-/*
- * What the model needs of raft: a leader's log, which the others take over, and elections.
- */
+/* The parts of Raft that the model needs: log replication and elections. */
 
-/** The voters according to a log's committed entries: a membership change counts once it is committed. */
+/** The voters according to a log's committed entries. A membership change takes effect once it is committed. */
 export const votersAt = ({ log }: Disk, committed: number): readonly number[] =>
   log.slice(0, committed).findLast(({ voters }) => voters)?.voters ?? []
 
 export const salesOf = (log: readonly RaftLogEntry[]): NodeModelSale[] => log.flatMap(({ sale }) => sale ?? [])
 
-/** The disk of the node that leads. */
+/** The leader's disk. */
 export const leadersDisk = ({ leader, nodes }: NodeModelState): Disk | undefined => leader && nodes[leader].disk
 
-/** Whether the leader can confirm writes: a majority has an entry of its term. */
+/** Whether the leader can acknowledge writes, which requires a majority to have an entry from its term. */
 export const isServing = (state: NodeModelState): boolean => {
   const disk = leadersDisk(state)
   return disk !== undefined && disk.log[state.committed - 1]?.term === disk.term
@@ -97,17 +95,17 @@ export function elect(state: NodeModelState, candidate: NodeName, supporters: re
   return append({ ...elected, leader: candidate, committed: own.committed, votedTwice }, {})
 }
 
-/** Whether the nodes that run can agree on a leader. */
+/** Whether the running nodes can elect a leader. */
 export const canElect = (state: NodeModelState): boolean =>
   nodeNames.some(name => partiesOf(name).some(supporters => elect(state, name, supporters)))
 
-/** The supporters that a candidate may win with: none, or one other node, which makes a majority of three. */
+/** The sets of supporters a candidate can win with: none, or one other node, which gives a majority in a cluster of three. */
 export const partiesOf = (candidate: NodeName): NodeName[][] => [
   [],
   ...nodeNames.filter(name => name !== candidate).map(name => [name]),
 ]
 
-/** Whether log `one` is ahead of `other`, as elections compare them. */
+/** Whether log `one` is ahead of `other`, by the comparison used in elections. */
 export function isAhead(one: Disk, other: Disk): boolean {
   const [term, otherTerm] = [one, other].map(({ log }) => log.at(-1)?.term ?? 0) as [number, number]
   return term > otherTerm || (term === otherTerm && one.log.length > other.log.length)

@@ -3,9 +3,7 @@ import { append, isServing, leadersDisk, votersAt } from './raft'
 import type { NodeRuleFilter } from './rules'
 import { emptyDisk, type NodeName, newNote, type NodeModelState, withNode, withNote } from './state'
 
-/*
- * How a node that is not whole comes back, once the others serve.
- */
+/* How a damaged node rejoins once the others are serving. */
 
 /** Removes the node from the cluster's members. */
 export function removeMember(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
@@ -15,7 +13,7 @@ export function removeMember(state: NodeModelState, name: NodeName, keeps: NodeR
   return append(state, { voters: state.voters.filter(voter => voter !== member) })
 }
 
-/** The node comes back empty, as a new member without a vote. */
+/** The node rejoins empty, as a new non-voting member. */
 export function comeBack(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const member = memberOf(state, name)
   if (!isReplaced(state, name, keeps)) return undefined
@@ -30,7 +28,7 @@ export function comeBack(state: NodeModelState, name: NodeName, keeps: NodeRuleF
   }
 }
 
-/** A node that has caught up gets its vote. The application records that in its notes first. */
+/** Promotes a node that has caught up to a voter. The application records the promotion in its notes first. */
 export function getVote(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const [{ disk }, note, leaders] = [state.nodes[name], state.notes[name], leadersDisk(state)]
   if (!disk || !note || !leaders || state.voters.includes(disk.member) || !isSettled(state)) return undefined
@@ -45,7 +43,7 @@ const memberOf = ({ notes }: NodeModelState, name: NodeName) => notes[name]?.mem
 const isReplaced = (state: NodeModelState, name: NodeName, keeps: NodeRuleFilter) =>
   !state.nodes[name].runs && state.notes[name] && !isWhole(state, name, keeps) && isSettled(state)
 
-/** Whether the last membership change is committed; only then may the voters change again. */
+/** Whether the last membership change is committed. The voters cannot change again until it is. */
 function isSettled(state: NodeModelState): boolean {
   const leaders = leadersDisk(state)
   if (!leaders || !isServing(state)) return false

@@ -1,8 +1,8 @@
 import type { RuleFilter as AnyKeeps } from '../model'
 
-/** The rules by which the application starts its cluster's nodes. `scenarios.ts` shows what goes wrong without each. */
+/** The rules that the application follows when starting its nodes. `scenarios.ts` shows what goes wrong without each one. */
 export const rules = {
-  // Who starts
+  // Starting nodes
   leftoversEnded: 'nodes of an earlier run are ended before anything else',
   wholeOnly: 'only whole nodes are started',
   restartChecked: 'a node that died is looked at again before it is started again',
@@ -15,11 +15,11 @@ export const rules = {
   furthestFirst: 'a majority whose logs come furthest starts first, and the others once it serves',
   silenceAsked: 'a person is asked, too, where the started nodes elect nobody',
 
-  // Who comes back
+  // Rejoining
   newMember: 'a node that is not whole comes back as a new member',
   votesLate: 'a new member votes only when it has caught up',
 
-  // When a person lets the cluster go on from one node
+  // Manual recovery from a single node
   tailKept: 'the node a person chose keeps its whole log, not only what it knows to be committed',
   othersKeptOut: 'the nodes a person did not choose are kept out',
   notesRenewed: 'with the choice, what is noted of the nodes begins anew',

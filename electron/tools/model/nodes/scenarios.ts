@@ -1,13 +1,13 @@
 import type { NodeRuleName } from './rules'
 import type { NodeFaultBudget } from './state'
 
-/** What may happen to the nodes of a cluster. */
+/** A set of events that may happen to a cluster's nodes. */
 export interface NodeScenario {
   title: string
   needs: readonly NodeRuleName[]
-  /** What has happened before, in the words of the steps. */
+  /** The preceding steps, identified by their descriptions. */
   given?: readonly string[]
-  /** What may happen from then on. Default: one sale and no fault. */
+  /** The events allowed after those steps. Default: one sale and no faults. */
   faults: Partial<NodeFaultBudget>
 }
 
@@ -123,7 +123,10 @@ export const scenarios: readonly NodeScenario[] = [
   },
 ]
 
-/** A node with a copy newer than the notes looks whole. If the only other node with a sale then fails, no rule can know of that sale. */
+/**
+ * A node restored from a copy newer than the notes looks intact. If the only other node that has a sale then fails, no
+ * rule can detect the loss.
+ */
 export const beyondTheRules: readonly NodeScenario[] = [
   {
     title: 'a disk is put back as it was a moment ago, and another one is lost',

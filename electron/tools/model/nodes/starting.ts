@@ -16,7 +16,7 @@ import {
  * Which nodes the application starts.
  */
 
-/** The application starts: it founds a cluster, finds a majority of whole nodes, or asks a person to decide. */
+/** On start-up, the application bootstraps a cluster, finds a majority of intact nodes, or asks an operator to decide. */
 export function startApplication(found: NodeModelState, keeps: NodeRuleFilter): NodeModelState {
   const state = keeps('leftoversEnded') ? nodeNames.reduce(endNode, found) : found
   const isFirst = nodeNames.every(name =>
@@ -36,7 +36,7 @@ function isMajorityWhole(state: NodeModelState, keeps: NodeRuleFilter): boolean 
   return keeps('majorityEnough') ? 2 * whole.length > voting.length : whole.length === voting.length
 }
 
-/** All nodes are told to found a cluster together. A node that has data keeps it. */
+/** Starts all nodes together to bootstrap a cluster. A node that already has data keeps it. */
 function founded(state: NodeModelState): NodeModelState {
   return nodeNames.reduce<NodeModelState>(
     (next, name, n) => {
@@ -48,8 +48,8 @@ function founded(state: NodeModelState): NodeModelState {
 }
 
 /**
- * Whether a node starts while there is no leader. A bare majority starts first: the whole nodes with the most advanced
- * logs. The others wait for them, unless they cannot elect a leader.
+ * Whether a node may start while there is no leader. A bare majority starts first, made up of the intact nodes with the
+ * most advanced logs. The rest wait, unless that majority cannot elect a leader.
  */
 export function isAmongFirst(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): boolean {
   if (!keeps('furthestFirst') || state.leader) return true
@@ -65,7 +65,7 @@ export function isAmongFirst(state: NodeModelState, name: NodeName, keeps: NodeR
   return first.includes(name) || !canElect(startAll(state, first, keeps))
 }
 
-/** Starts a node, for the first time or again. */
+/** Starts or restarts a node. */
 export function startNode(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
   const [{ disk, runs }, note] = [state.nodes[name], state.notes[name]]
   if (state.application !== 'runs' || runs || !note || note.isOut) return undefined

@@ -1,16 +1,13 @@
-/*
- * What the model knows of the cluster's nodes at one moment, as plain values. A step makes a new state and leaves the
- * old one.
- */
+/* The model's state of the cluster's nodes, as plain immutable values. Each step returns a new state. */
 
 export const nodeNames = ['node-1', 'node-2', 'node-3'] as const
 export type NodeName = (typeof nodeNames)[number]
 
-/** An entry of a node's log. A new leader first writes an entry that has only its term. */
+/** An entry in a node's log. A new leader first writes an entry that contains only its term. */
 export interface RaftLogEntry {
   term: number
   sale?: NodeModelSale
-  /** From here on these members vote. */
+  /** The voting members from this entry onwards. */
   voters?: readonly number[]
 }
 
@@ -20,9 +17,9 @@ export interface NodeModelSale {
   revision: number
 }
 
-/** What a node has on its disk. */
+/** A node's persistent state. */
 export interface Disk {
-  /** The member id by which the other nodes know it. */
+  /** The member id that identifies it to the other nodes. */
   member: number
   /** The last term it voted in. */
   term: number
@@ -32,46 +29,46 @@ export interface Disk {
 }
 
 export interface ModelNode {
-  /** Undefined where its data is gone. */
+  /** Undefined if the node's data is lost. */
   disk: Disk | undefined
   runs: boolean
 }
 
-/** What `cluster.json` says of a node. */
+/** A node's record in `cluster.json`. */
 export interface ModelNodeNote {
   member: number
   votes: boolean
-  /** A person went on without it: it has to come back as a new member. */
+  /** An operator recovered the cluster without this node, so it must rejoin as a new member. */
   isOut?: true
-  /** How far its log had come, and the term of the entry there. */
+  /** The node's last recorded log index, and the term of that entry. */
   reached: { index: number; term: number }
 }
 
 export interface NodeModelState {
   nodes: Readonly<Record<NodeName, ModelNode>>
-  /** The application that starts the nodes; it `asks` where a person has to decide. */
+  /** The application that starts the nodes. `asks` means that it is waiting for an operator's decision. */
   application: 'off' | 'runs' | 'asks'
   /** The application started nodes that can never agree on a leader. */
   isInVain: boolean
   leader: NodeName | undefined
-  /** How far the leader knows its log to be committed. */
+  /** The leader's commit index. */
   committed: number
-  /** The members that vote, as was last committed. */
+  /** The last committed set of voting members. */
   voters: readonly number[]
   notes: Readonly<Record<NodeName, ModelNodeNote | undefined>>
-  /** An older copy of a node's disk, and whether it lacks something that was committed when the nodes were noted. */
+  /** An older copy of a node's disk, and whether it is missing an entry that was already committed when progress was recorded. */
   copy: { of: NodeName; disk: Disk; isOutdated: boolean } | undefined
   lastMember: number
-  /** How many sales were tried. */
+  /** The number of sales attempted. */
   sold: number
-  /** How many revisions were left out. */
+  /** The number of revisions skipped. */
   skipped: number
 
   // Bookkeeping for the properties.
 
-  /** Every confirmed sale, except those reported to a person as missing. */
+  /** Every confirmed sale, except those reported to an operator as missing. */
   confirmed: readonly NodeModelSale[]
-  /** The sales reported to a person as missing; undefined if nobody had to decide. */
+  /** The sales reported to an operator as missing. Undefined if no decision was needed. */
   missing: readonly NodeModelSale[] | undefined
   /** The nodes whose disk was lost or rolled back, until they have caught up. */
   damaged: readonly NodeName[]
@@ -81,13 +78,13 @@ export interface NodeModelState {
   left: NodeFaultBudget
 }
 
-/** What may still happen: how often, or to which nodes. */
+/** The remaining budget for each kind of event, as a count or a list of nodes. */
 export interface NodeFaultBudget {
   sales: number
-  /** How often the application may still record the nodes' progress. */
+  /** How many more times the application may record the nodes' progress. */
   notes: number
   powerCuts: number
-  /** How often the application may still be killed without its nodes. */
+  /** How many more times the application may be killed while its nodes keep running. */
   kills: number
   deaths: readonly NodeName[]
   lostDisks: readonly NodeName[]
@@ -108,17 +105,17 @@ export const withNote = (state: NodeModelState, name: NodeName, note: ModelNodeN
 
 export const emptyDisk = (member: number): Disk => ({ member, term: 0, log: [], committed: 0 })
 
-/** What is noted of a member before it has written anything. */
+/** The initial note for a member that has not written anything yet. */
 export const newNote = (member: number, votes = true): ModelNodeNote => ({
   member,
   votes,
   reached: { index: 0, term: 0 },
 })
 
-/** What the log of every node begins with. */
+/** The initial log of every node. */
 export const foundingLog: readonly RaftLogEntry[] = [{ term: 1, voters: [1, 2, 3] }]
 
-/** A cluster of three that has just begun: node-1 leads, and nothing is sold. */
+/** A new three-node cluster, with node-1 as leader and no sales. */
 export function firstState(left: NodeFaultBudget, noted: boolean): NodeModelState {
   const nodeOf = (member: number): ModelNode => ({
     disk: { member, term: 1, log: foundingLog, committed: 1 },

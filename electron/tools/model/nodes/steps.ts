@@ -7,7 +7,7 @@ import type { NodeRuleFilter } from './rules'
 import { endNode, isAmongFirst, startAll, startApplication, startNode } from './starting'
 import { type Disk, type NodeFaultBudget, type NodeName, nodeNames, type NodeModelState, withNode } from './state'
 
-/** Everything that can happen next. */
+/** All possible next steps. */
 export function stepsFrom(state: NodeModelState, keeps: NodeRuleFilter): ModelStep<NodeModelState>[] {
   const steps: ModelStep<NodeModelState>[] = []
   const add: AddNodeStep = (says, after) => {

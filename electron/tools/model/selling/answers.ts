@@ -18,11 +18,11 @@ import {
 } from './state'
 
 /*
- * What a terminal does when its message is answered, and when it is not. Models sales/make-order.ts, baskets/holding.ts
- * and baskets/open-baskets.ts in electron/services/selling.
+ * How a terminal handles a response, or the lack of one. Models sales/make-order.ts, baskets/holding.ts and
+ * baskets/open-baskets.ts in electron/services/selling.
  */
 
-/** The message is carried out or refused, and the answer arrives. */
+/** The message is executed or refused, and the response arrives. */
 export function answered(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState | undefined {
   const message = state.tills[by].waiting
   if (!message) return undefined
@@ -60,8 +60,9 @@ function basketAnswered(
 }
 
 /**
- * Tells the cashier that the basket's places are free. A doubtful lease is revoked first. Releasing and revoking are
- * one step here, because the revocation undoes anything in between and the cashier has had no answer yet.
+ * Reports to the cashier that the basket's places are released. A lease in an unknown state is revoked first. Releasing
+ * and revoking are a single step here, because the revocation undoes anything in between and the cashier has had no
+ * response yet.
  */
 function letGo(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState {
   const { basket, dropped } = state.tills[by]
@@ -71,7 +72,7 @@ function letGo(state: SellingModelState, by: TerminalName, keeps: SellingRuleFil
   return told(withTill(free, by, { basket: undefined }), by, key.basket(basket.id), 'let go')
 }
 
-/** After a refused change the terminal adopts the stored basket, but keeps the lease that it remembers. */
+/** After a refused change, the terminal adopts the stored basket but keeps the lease it has in memory. */
 function asStored(state: SellingModelState, basket: ModelBasket): ModelBasket | undefined {
   const name = key.basket(basket.id)
   const stored = read(state, 'basket', name)
@@ -96,7 +97,8 @@ function saleAnswered(
     return succeeded && asksDevice ? withDeviceAsked(going, matter.order, order.lines) : going
   }
   const isOutcomeUnknown = till.unsettled.some(other => idOf(other) === idOf(matter))
-  // Every copy of every try compares the ledger; only the tries that sell a basket compare the basket.
+  // Every copy of every attempt compares the terminal's sequences, but only attempts that sell a basket compare the
+  // basket.
   const says = keeps('deadByOwnCompare') ? /^ledger:/ : /^(ledger|basket):/
   const copiesAreDead =
     order !== undefined ||
@@ -118,12 +120,12 @@ function operationAnswered(
   const { matter, refunds, next } = purpose
   if (!succeeded) return toldAsItIs(state, by, matter, keeps)
   const basket = state.tills[by].basket
-  // An exchange has deleted its basket.
+  // After an exchange, the basket no longer exists.
   const after = withTill(done(state, by, matter, refunds), by, { basket: basket && asStored(state, basket) })
   return next ? withTill(after, by, { waiting: next }) : after
 }
 
-/** Reports the outcome that the stored order shows, once no copy of the message can be carried out any more. */
+/** Reports the outcome shown by the stored order, once no copy of the message can still be executed. */
 export function toldAsItIs(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
   const order = read(state, 'order', key.order(matter.order))
   if (!matter.operation) {
@@ -161,7 +163,7 @@ function done(state: SellingModelState, by: TerminalName, matter: ModelSubject, 
   return { ...after, handedBack: { ...state.handedBack, [matter.order]: back } }
 }
 
-/** Tells the cashier the outcome, and closes the matter in memory and in the journal. */
+/** Reports the outcome to the cashier, and closes the `Matter` in memory and in the journal. */
 export function told(state: SellingModelState, by: TerminalName, id: string, word: ModelOutcome): SellingModelState {
   const till = state.tills[by]
   const others = (matters: readonly ModelSubject[]) => matters.filter(matter => idOf(matter) !== id)
@@ -173,13 +175,13 @@ export function told(state: SellingModelState, by: TerminalName, id: string, wor
   })
 }
 
-/** A basket that became an order is not remembered. */
+/** Discards a basket that has become an order. */
 function withoutBasketOf(state: SellingModelState, by: TerminalName): SellingModelState {
   const { basket } = state.tills[by]
   return withTill(state, by, { basket: basket && asStored(state, basket) })
 }
 
-/** The wait is over without an answer. The copy may still be carried out, at any time. */
+/** The request times out. Its copy may still be executed at any time. */
 export function unanswered(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState | undefined {
   const till = state.tills[by]
   const message = till.waiting
@@ -203,9 +205,10 @@ function basketUnanswered(
 ): SellingModelState {
   const { basket, lease, dropped } = state.tills[by]
   const outcomeUnknown = (opens ? after : basket)?.lease ?? 0
-  // Only an opening is sent again; any other change is fenced.
+  // Only a message that opens a basket is retried. Any other change is fenced.
   const change: Partial<ModelTill> = opens ? {} : { unanswered: undefined }
-  // A basket id whose opening is in doubt is not reused; a late copy's keys are deleted with its lease.
+  // A basket id is not reused if the outcome of opening it is unknown. Keys written by a late copy are deleted with its
+  // lease.
   if (basket && !opens) change.basket = { ...basket, outcomeUnknown: true }
   if (keeps('doubtfulLeaseDropped')) {
     change.dropped = dropped.includes(outcomeUnknown) ? dropped : [...dropped, outcomeUnknown]

@@ -1,8 +1,8 @@
 import type { ModelMessage, SellingModelState, ModelTxn } from './state'
 
-/* What the model needs of etcd: transactions, and leases that delete their keys when they end. */
+/* The parts of etcd that the model needs: transactions, and leases that delete their keys when they end. */
 
-/** Carries a transaction out, or refuses it: a compare does not hold, or a lease has ended. */
+/** Executes a transaction, or refuses it if a compare fails or a lease has ended. */
 export function carryOut(state: SellingModelState, txn: ModelTxn): { state: SellingModelState; succeeded: boolean } {
   if (!holds(state, txn)) return { state, succeeded: false }
   const revision = state.revision + 1
@@ -25,7 +25,7 @@ export function grantLease(state: SellingModelState): { state: SellingModelState
   return { state: { ...state, lastLease: lease, leases: [...state.leases, lease] }, lease }
 }
 
-/** A lease ends by time or because it is revoked; its keys go at one revision. */
+/** Ends a lease by expiry or revocation. Its keys are deleted in a single revision. */
 export function endLease(state: SellingModelState, ended: number): SellingModelState {
   return {
     ...state,
@@ -35,7 +35,7 @@ export function endLease(state: SellingModelState, ended: number): SellingModelS
   }
 }
 
-/** Whether a late copy can never be carried out: a revision never comes back, and neither does a lease. */
+/** Whether a late copy can no longer succeed, because revisions and leases are never reused. */
 export function isDead(state: SellingModelState, { txn }: ModelMessage): boolean {
   return (
     txn.put.some(({ lease }) => lease !== 0 && !state.leases.includes(lease)) ||

@@ -7,7 +7,7 @@ import { type SellingScenario, scenarios, wholeDay } from './scenarios'
 import { firstState, type SellingModelState } from './state'
 import { stepsFrom } from './steps'
 
-/** What tills do with one etcd: two tills, three seats, messages that get lost. */
+/** Models selling against one etcd, with two tills, three seats and lost messages. */
 export const selling: ProtocolModel = {
   title: 'Selling',
   rules,

@@ -3,8 +3,8 @@ import { isDead } from './etcd'
 import { type ModelBasket, key, type ModelMessage, type SellingModelState, type ModelTill, terminalNames } from './state'
 
 /**
- * Merges states that differ only in unobservable ways: the numbers of a key's revisions (only equality matters), and
- * copies that can never be carried out. Unchanged parts remain the same objects.
+ * Merges states that differ only in unobservable ways: the values of a key's revisions (only equality matters), and
+ * copies that can never succeed. Unchanged parts keep their object identity.
  */
 export function normalForm(state: SellingModelState): SellingModelState {
   const late = state.late.some(message => isDead(state, message))
@@ -23,7 +23,7 @@ export function normalForm(state: SellingModelState): SellingModelState {
   }
 }
 
-/** Removes ended leases from a till, and a message that it cannot resend within the bounds. */
+/** Removes a till's ended leases, and any message that it cannot resend within the bounds. */
 function forgetting(till: ModelTill, { leases, left }: SellingModelState): ModelTill {
   const hasEnded = (lease: number) => lease !== 0 && !leases.includes(lease)
   const isResent = till.unanswered !== undefined && left.resends > 0
@@ -37,7 +37,7 @@ function forgetting(till: ModelTill, { leases, left }: SellingModelState): Model
   }
 }
 
-/** The revisions of each key that anything still mentions, the oldest first. */
+/** The revisions of each key that are still referenced, oldest first. */
 function ranksOf(state: SellingModelState): Map<string, number[]> {
   const ranks = new Map<string, number[]>()
   const note = (name: string, revision: number | 'present') => {
@@ -63,7 +63,7 @@ function ranksOf(state: SellingModelState): Map<string, number[]> {
 
 type Now = (name: string, revision: number) => number
 
-/** As `items.map(change)`, but the list itself when nothing changes. */
+/** Like `items.map(change)`, but returns the original array if nothing changes. */
 function same<T>(items: readonly T[], change: (item: T) => T): readonly T[] {
   const changed = items.map(change)
   return changed.some((item, n) => item !== items[n]) ? changed : items
@@ -102,7 +102,7 @@ function basketAt(basket: ModelBasket, now: Now): ModelBasket {
   return revision === basket.revision ? basket : { ...basket, revision }
 }
 
-/** Gives each state a short name: equal states have equal names, different ones different. */
+/** Gives each state a short name that uniquely identifies it. */
 export function createNaming(): (state: SellingModelState) => string {
   const part = createNumbering()
   const record = (values: Readonly<Record<string, unknown>>) =>

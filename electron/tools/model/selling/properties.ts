@@ -9,7 +9,7 @@ interface Property {
   violated(after: SellingModelState, before: SellingModelState, orders: LiveOrders): boolean
 }
 
-/** The worst first: the first that is violated names the trace. */
+/** Most serious first. A trace is labelled with the first property it violates. */
 const properties: Property[] = [
   {
     wrong: 'oversale: two orders have the same seat',
@@ -134,7 +134,7 @@ const properties: Property[] = [
   },
 ]
 
-/** What went wrong in the step from `before` to `after`, if anything did. */
+/** Describes the violation in the step from `before` to `after`, if any. */
 export function whatIsWrong(after: SellingModelState, before: SellingModelState): string | undefined {
   const orders = liveOrders(after)
   return properties.find(({ violated }) => violated(after, before, orders))?.wrong
@@ -161,7 +161,7 @@ const someWord = (state: SellingModelState, word: string, isFalse: (id: string) 
     Object.entries(state.tills[name].told).some(([id, told]) => told === word && isFalse(id)),
   )
 
-/** `operation` is named as in wishes/orders.ts: `refund of anna by A`. */
+/** `operation` has the format used in requests/orders.ts: `refund of anna by A`. */
 const isInOrder = (state: SellingModelState, operation: string) =>
   orderOf(state, operation.split(' ')[2] ?? '')?.operations.includes(operation) ?? false
 
@@ -177,7 +177,7 @@ function heldPast(after: SellingModelState, before: SellingModelState): boolean 
   return Object.entries(after.keys).some(([name, { value }]) => {
     if (value.is !== 'basket' || value.lines.length === 0) return false
     const old = read(before, 'basket', name)
-    // A basket that moves is not held anew.
+    // Moving a basket does not count as a new hold.
     const isHeldNow = !old && value.lines.every(slot => !ownerOf(before, slot))
     const isGrown = old !== undefined && value.lines.length > old.lines.length
     return (isHeldNow || isGrown) && (value.price !== type?.price || type.cancelled)

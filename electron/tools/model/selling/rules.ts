@@ -1,8 +1,8 @@
 import type { RuleFilter as AnyKeeps } from '../model'
 
 /**
- * The rules of the protocol. The real code keeps them all; the model can switch each off, and `scenarios.ts` shows what
- * goes wrong then.
+ * The rules of the protocol. The real code follows all of them. The model can disable each one, and `scenarios.ts` shows
+ * what then goes wrong.
  */
 export const rules = {
   // Ownership
@@ -25,7 +25,7 @@ export const rules = {
   doubtfulLeaseDropped: 'a lease with an unanswered message gets no further basket',
   letGoEndsLease: 'letting go of a basket on such a lease is told only after the lease is revoked',
 
-  // Lost answers
+  // Lost responses
   orderAbsent: 'a new order is made only where there is none',
   tombstone: '"not sold" is told only after a tombstone',
   resendClearsNothing: 'the answer to a second copy says nothing about the first',
@@ -41,7 +41,7 @@ export const rules = {
   journalFirst: 'an id is in the journal before its first message',
   recoverySettles: 'recovery writes tombstones and fences, it does not just read',
 
-  // Money outside the drawer
+  // Card payments
   payingOffLease: 'the device is asked only after the order is `paying`, off the lease',
   payingWaits: "a `paying` order waits for the device's last word",
   wordNamesCard: "the device's last word names the card it is about",

@@ -2,15 +2,15 @@ import * as w from './requests'
 import type { SellingRuleName } from './rules'
 import { key, type SellingFaultBudget, type ModelOrder, timedBlock, type ModelValue } from './state'
 
-/** A small piece of a day at the counters. */
+/** A short episode from a day at the box office. */
 export interface SellingScenario {
   title: string
   needs: readonly SellingRuleName[]
-  /** Each happens at most once, in any order in which it can. */
+  /** Each request runs at most once, in any feasible order. */
   requests: readonly w.ModelRequest[]
   /** How many faults of each kind may occur. Default: none. */
   faults?: Partial<Omit<SellingFaultBudget, 'requests'>>
-  /** What is there from the beginning. */
+  /** The keys that exist initially. */
   given?: Readonly<Record<string, ModelValue>>
 }
 
@@ -27,7 +27,7 @@ const orderOf = (lines: number[], more: Partial<ModelOrder> = {}): ModelOrder =>
   voucher: false,
   ...more,
 })
-/** An order that is there from the beginning, with its claims. */
+/** An order that exists initially, with its claims. */
 const given = (id: string, order: ModelOrder): Record<string, ModelValue> => ({
   [key.order(id)]: order,
   ...Object.fromEntries(
@@ -296,7 +296,7 @@ export const scenarios: readonly SellingScenario[] = [
   },
 ]
 
-/** Everything at once: too large to search exhaustively, so it gets only random walks. */
+/** Combines everything. It is too large to search exhaustively, so it is only checked with random walks. */
 export const wholeDay: SellingScenario = {
   title: 'a whole day',
   needs: [],

@@ -1,11 +1,9 @@
-/*
- * What the model knows of the world at one moment, as plain values. A step makes a new state and leaves the old one.
- */
+/* The model's state, as plain immutable values. Each step returns a new state. */
 
 export const terminalNames = ['A', 'B'] as const
 export type TerminalName = (typeof terminalNames)[number]
 
-/** Who has a slot: a basket's or an order's key, the venue, or the venue until a time. */
+/** A slot's owner: the key of a basket or order, or a permanent or timed block by the venue. */
 export interface ModelClaim {
   is: 'claim'
   owner: string
@@ -19,9 +17,9 @@ export interface ModelOrder {
   is: 'order'
   status: 'paying' | 'reserved' | 'sold' | 'released' | 'abandoned'
   lines: readonly number[]
-  /** How many tickets it was made for. Each has a line, or was refunded. */
+  /** The original number of tickets. Each one either has a line or has been refunded. */
   tickets: number
-  /** The operation that refunded, once for each ticket. */
+  /** The refund operation for each refunded ticket. */
   refunded: readonly string[]
   operations: readonly string[]
   number: string
@@ -41,21 +39,21 @@ export interface ModelTicketType {
   price: number
   cancelled: boolean
 }
-/** It may be used once. */
+/** A single-use voucher. */
 export interface ModelVoucher {
   is: 'voucher'
   uses: number
 }
 export type ModelValue = ModelClaim | ModelStoredBasket | ModelOrder | ModelSequences | ModelTicketType | ModelVoucher
 
-/** A key of etcd. `lease` 0: on none. */
+/** An etcd key. `lease` is 0 if it has no lease. */
 export interface ModelKeyValue {
   value: ModelValue
   revision: number
   lease: number
 }
 
-/** An etcd transaction: every compare holds, or nothing happens. Revision 0: the key is absent. */
+/** An etcd transaction, which is applied only if every compare holds. Revision 0 means that the key is absent. */
 export interface ModelTxn {
   compare: readonly ModelCompare[]
   put: readonly Put[]
@@ -71,14 +69,14 @@ export interface Put {
   lease: number
 }
 
-/** A sale, or an operation on an order, whose outcome the cashier must be told. */
+/** A sale or order operation whose outcome must be reported to the cashier. */
 export interface ModelSubject {
   order: string
   operation?: string
 }
 export const idOf = ({ order, operation }: ModelSubject) => operation ?? order
 
-/** What a terminal learns from the answer to a message. */
+/** Determines how a terminal interprets the response to a message. */
 export type MessagePurpose =
   | { step: 'basket'; after: ModelBasket | undefined; opens: boolean }
   | { step: 'sale'; matter: ModelSubject; asked: readonly number[]; next?: ModelMessage; asksDevice?: true }
@@ -87,20 +85,20 @@ export type MessagePurpose =
   | { step: 'notice'; tells?: string }
 
 export interface ModelMessage {
-  /** What it does, for the trace. */
+  /** A description for the trace. */
   says: string
   txn: ModelTxn
   purpose: MessagePurpose
 }
 
-/** A basket as its terminal remembers it. */
+/** A terminal's in-memory copy of a basket. */
 export interface ModelBasket {
   id: string
   lines: readonly number[]
   price: number
   revision: number
   lease: number
-  /** A message about it had no answer. */
+  /** A message about this basket got no response. */
   outcomeUnknown: boolean
 }
 
@@ -109,46 +107,46 @@ export type ModelOutcome = 'asked' | 'made' | 'not made' | 'done' | 'not done' |
 export interface ModelTill {
   status: 'running' | 'crashed' | 'recovering'
   basket: ModelBasket | undefined
-  /** How many baskets it opened; its ids come from that. */
+  /** The number of baskets opened so far, used to generate basket ids. */
   opened: number
   /** The lease for the next basket; 0 if the terminal must ask for a new lease. */
   lease: number
   /** Leases that the terminal wants to revoke. */
   dropped: readonly number[]
-  /** Sent, and not answered yet. A terminal waits for one message at a time. */
+  /** The message that is awaiting a response. A terminal has only one in flight at a time. */
   waiting: ModelMessage | undefined
-  /** The last message, if it had no answer: it may be sent again. */
+  /** The last message, if it got no response and can be retried. */
   unanswered: ModelMessage | undefined
-  /** Matters that got no answer and are not settled yet. */
+  /** Sales and operations that got no response and are not yet settled. */
   unsettled: readonly ModelSubject[]
-  /** Matters that the journal on disk has as begun and not finished. */
+  /** Sales and operations that the on-disk journal records as started but not finished. */
   journal: readonly ModelSubject[]
-  /** What its cashier was told, by order or operation id, or by a basket's key. */
+  /** The outcomes reported to the cashier, by order id, operation id or basket key. */
   told: Readonly<Record<string, ModelOutcome>>
-  /** The seats named to the cashier with `made`. */
+  /** The seats reported to the cashier with a `made` outcome. */
   toldSeats: Readonly<Record<string, readonly number[]>>
 }
 
 export interface SellingModelState {
   keys: Readonly<Record<string, ModelKeyValue>>
   revision: number
-  /** The leases that live. */
+  /** The active leases. */
   leases: readonly number[]
   lastLease: number
-  /** Copies of messages nobody waits for any more: each may be carried out at any time, or never. */
+  /** Copies of messages whose sender has stopped waiting. Each may be executed at any time, or never. */
   late: readonly ModelMessage[]
   tills: Readonly<Record<TerminalName, ModelTill>>
   /** The card device's state for each sale, or for a further card of a sale. */
   device: Readonly<Record<string, 'asked' | 'paid' | 'declined'>>
-  /** The seats that the device was asked to charge for, and the key of the basket or order that keeps them. */
+  /** The seats that the device was asked to charge for, and the key of the basket or order that holds them. */
   charged: Readonly<Record<string, { keeper: string; lines: readonly number[] }>>
-  /** Money handed back, in tickets, by order. */
+  /** The amount refunded for each order, measured in tickets. */
   handedBack: Readonly<Record<string, number>>
-  /** The terminals whose clock is past the end of the timed block or reservation. */
+  /** The terminals whose clock is past the expiry time of the block or reservation. */
   past: readonly TerminalName[]
-  /** A till ended a lease that another till's basket was on. */
+  /** A till revoked a lease that another till's basket was using. */
   promiseBroken: boolean
-  /** How often each wish and each fault may still occur. */
+  /** How many more times each request and each fault may occur. */
   left: SellingFaultBudget
 }
 
@@ -174,7 +172,7 @@ export const timedBlock = 'house, until a time'
 
 export const revisionOf = (state: SellingModelState, name: string) => state.keys[name]?.revision ?? 0
 
-/** The value of a key, if it is there and of that kind. */
+/** The value of a key, if it exists and is of the given kind. */
 export function read<K extends ModelValue['is']>(
   state: SellingModelState,
   kind: K,
@@ -188,7 +186,7 @@ export function withTill(state: SellingModelState, terminal: TerminalName, chang
   return { ...state, tills: { ...state.tills, [terminal]: { ...state.tills[terminal], ...change } } }
 }
 
-/** The orders that are there and have seats or money, with their ids. */
+/** The existing orders that have seats or money, with their ids. */
 export function liveOrders(state: SellingModelState): [string, ModelOrder][] {
   const orders: [string, ModelOrder][] = []
   for (const name in state.keys) {
@@ -213,7 +211,7 @@ const newTill: ModelTill = {
   toldSeats: {},
 }
 
-/** Two terminals, nothing sold; a ticket type at price 1, a voucher nobody used. `more` is there from the beginning. */
+/** The initial state has two terminals, no sales, a ticket type priced at 1 and an unused voucher. `more` adds further keys. */
 export function firstState(left: SellingFaultBudget, more: Readonly<Record<string, ModelValue>> = {}): SellingModelState {
   const values: Record<string, ModelValue> = {
     [key.type]: { is: 'type', price: 1, cancelled: false },

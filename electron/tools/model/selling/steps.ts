@@ -18,7 +18,7 @@ import {
 } from './state'
 import { fenceBasketTxn, fenceOrderTxn, tombstoneTxn } from './transactions'
 
-/** Everything that can happen next. */
+/** All possible next steps. */
 export function stepsFrom(state: SellingModelState, requests: readonly ModelRequest[], keeps: SellingRuleFilter): ModelStep<SellingModelState>[] {
   const steps: ModelStep<SellingModelState>[] = []
   const add = (says: string, after: SellingModelState | undefined, spent?: SellingFaultBudget) => {
@@ -36,7 +36,7 @@ export function stepsFrom(state: SellingModelState, requests: readonly ModelRequ
 
 type AddSellingStep = (says: string, after: SellingModelState | undefined, spent?: SellingFaultBudget) => void
 
-/** Messages that are answered or not, what a terminal does by itself, its crash and its return. */
+/** A terminal's steps: responses and timeouts, background work, crashes and restarts. */
 function stepsOfTerminal(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter, add: AddSellingStep) {
   const { left } = state
   const till = state.tills[by]
@@ -92,7 +92,7 @@ function stepsOfTheWorld(state: SellingModelState, add: AddSellingStep) {
   }
 }
 
-/** Settles a matter with a tombstone or a fence. With that rule off, it trusts a plain read. */
+/** Settles a `Matter` with a tombstone or a fence. With that rule disabled, it trusts a plain read. */
 function settling(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
   const believesRead =
     !keeps(matter.operation ? 'fence' : 'tombstone') ||
@@ -116,7 +116,10 @@ const fencing = (state: SellingModelState, by: TerminalName, basket: NonNullable
     },
   })
 
-/** A crash wipes the terminal's memory, so it no longer waits for its message. The journal and the cashier remember. */
+/**
+ * A crash wipes the terminal's memory, including the message it was waiting on. The journal and the outcomes reported to
+ * the cashier survive.
+ */
 function crashed(state: SellingModelState, by: TerminalName): SellingModelState {
   const { waiting } = state.tills[by]
   return {
@@ -149,7 +152,7 @@ function recovered(state: SellingModelState, by: TerminalName): SellingModelStat
   })
 }
 
-/** Revokes a dropped lease, which the terminal believes to carry none of its own keys. */
+/** Revokes a dropped lease, which the terminal assumes has none of its own keys attached. */
 function revoked(state: SellingModelState, by: TerminalName, lease: number): SellingModelState {
   const isOthers = terminalNames.some(
     name =>

@@ -14,8 +14,8 @@ import {
 } from './state'
 
 /*
- * The transactions of electron/services/selling, with simplified names and prices. Switching a rule off omits its
- * compare or its write, or moves it elsewhere.
+ * The transactions of electron/services/selling, with simplified names and prices. Disabling a rule omits or moves its
+ * compare or write.
  */
 
 const unchanged = (state: SellingModelState, name: string): ModelCompare => ({ key: name, revision: revisionOf(state, name) })
@@ -38,7 +38,7 @@ const putOrder = (id: string, value: ModelOrder): Put => ({ key: key.order(id), 
 const putClaims = (slots: readonly number[], owner: string, lease: number): Put[] =>
   slots.map(slot => ({ key: key.claim(slot), value: { is: 'claim', owner }, lease }))
 
-/** Adds slots to a basket. `lease` is the basket's own, or another one where `basketKeepsLease` is off. */
+/** Adds slots to a basket. `lease` is the basket's own lease, unless `basketKeepsLease` is disabled. */
 export function holdTxn(keeps: SellingRuleFilter, state: SellingModelState, after: ModelBasket, added: readonly number[]): ModelTxn {
   return {
     compare: [
@@ -61,14 +61,14 @@ export function dropTxn(keeps: SellingRuleFilter, after: ModelBasket, dropped: r
   }
 }
 
-/** Rewrites a basket unchanged: every earlier message about it is dead. */
+/** Rewrites a basket unchanged, so that no earlier message about it can succeed. */
 export const fenceBasketTxn = (keeps: SellingRuleFilter, basket: ModelBasket): ModelTxn => ({
   compare: [basketUnchanged(keeps, basket)],
   put: [putBasket(basket)],
   remove: [],
 })
 
-/** What a sale is, whichever way it is made. */
+/** The fields common to every kind of sale. */
 export interface ModelSale {
   id: string
   terminal: TerminalName
@@ -77,9 +77,9 @@ export interface ModelSale {
   price: number
   atOnce: boolean
   voucher: boolean
-  /** Where a group is committed in loose steps: how many tickets it will have. */
+  /** The final number of tickets. Set only when a group is committed in separate steps. */
   tickets?: number
-  /** Where a sale leaves its claims on the basket's lease. */
+  /** Set only when a sale leaves its claims on the basket's lease. */
   lease?: number
 }
 
@@ -136,14 +136,14 @@ export function sellAtOnceTxn(keeps: SellingRuleFilter, state: SellingModelState
   }
 }
 
-/** The voucher with one use more, or one given back. */
+/** Increments or decrements the voucher's use count. */
 const voucherUsed = (state: SellingModelState, by: 1 | -1): Put => ({
   key: key.voucher,
   value: { is: 'voucher', uses: (read(state, 'voucher', key.voucher)?.uses ?? 0) + by },
   lease: 0,
 })
 
-/** Spends or returns a voucher outside the sale's or refund's transaction. Used only with that rule off. */
+/** Spends or restores a voucher outside the sale or refund transaction. Used only when that rule is disabled. */
 export const looseVoucherTxn = (state: SellingModelState, by: 1 | -1): ModelTxn => ({
   compare: [],
   put: [voucherUsed(state, by)],
@@ -163,7 +163,7 @@ export const restOfGroupTxn = (sale: ModelSale, order: ModelOrder, basket: Model
   remove: [key.basket(basket.id)],
 })
 
-/** Gives an order up: no copy of its sale can make it any more. */
+/** Abandons an order, so that no late copy of the sale can create it. */
 export const tombstoneTxn = (id: string): ModelTxn => ({
   compare: [absent(key.order(id))],
   put: [
@@ -183,14 +183,14 @@ export const tombstoneTxn = (id: string): ModelTxn => ({
   remove: [],
 })
 
-/** Rewrites an order unchanged: no earlier copy of an operation on it can be carried out any more. */
+/** Rewrites an order unchanged, so that no earlier copy of an operation on it can succeed. */
 export const fenceOrderTxn = (state: SellingModelState, id: string, order: ModelOrder): ModelTxn => ({
   compare: [unchanged(state, key.order(id))],
   put: [putOrder(id, order)],
   remove: [],
 })
 
-/** Changes an order; `freed` are the seats it lets go. */
+/** Changes an order. `freed` lists the seats to release. */
 export const operationTxn = (
   keeps: SellingRuleFilter,
   state: SellingModelState,
@@ -227,7 +227,7 @@ export function moveTxn(keeps: SellingRuleFilter, from: { id: string; entry: Mod
   }
 }
 
-/** A supervisor frees one slot of somebody's basket. */
+/** A supervisor releases one slot from another cashier's basket. */
 export function freeTxn(keeps: SellingRuleFilter, id: string, entry: ModelKeyValue, lines: readonly number[], slot: number): ModelTxn {
   const name = key.basket(id)
   const price = entry.value.is === 'basket' ? entry.value.price : 0
@@ -270,7 +270,7 @@ export const closeSaleTxn = (state: SellingModelState): ModelTxn => ({
   remove: [],
 })
 
-/** Deletes the open baskets after the sale is closed, when no new basket can be opened. */
+/** Deletes the open baskets once sales have closed and no new basket can be opened. */
 export function freeBasketsTxn(state: SellingModelState): ModelTxn {
   const baskets = Object.entries(state.keys).filter(([, { value }]) => value.is === 'basket')
   return {

@@ -19,11 +19,11 @@ import { until } from './until'
 
 export const admin = { username: 'ines', password: 'a long password' }
 
-/** A computer with a name, a disk and a cable of its own, which runs the built application without a screen. */
+/** A simulated computer with its own name, disk and network cable, which runs the built application headless. */
 export class Computer {
   /** The orders that its till has confirmed. */
   readonly sold: string[] = []
-  /** The release that is installed. */
+  /** The installed release. */
   script = inBuild('main', 'command.js')
   #running: { child: ChildProcess; url: string; page?: Promise<TerminalClient> | undefined } | undefined
 
@@ -44,7 +44,7 @@ export class Computer {
     return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words])
   }
 
-  /** @returns its `--json` line. @throws what it has said, unless it exits with 0 */
+  /** @returns its `--json` line. @throws the command's output if it exits with a non-zero status */
   async command<Line>(...words: string[]): Promise<Line> {
     const child = this.#spawn([...words, '--json'])
     const [out, said, [code]] = await Promise.all([
@@ -83,7 +83,7 @@ export class Computer {
     this.plug.killAll()
   }
 
-  /** Its page, which connects again when the till has restarted. */
+  /** The computer's page, which reconnects after the till restarts. */
   async page(): Promise<TerminalClient> {
     const running = this.#running
     if (!running) throw new Error(`${this.name} is off.`)
@@ -106,7 +106,7 @@ export class Computer {
     })
   }
 
-  /** What its screens are told about the venue. */
+  /** The venue's topology, as reported to this computer's screens. */
   async topology(): Promise<Topology> {
     for await (const topology of await (await this.page()).standstill.topology()) return topology
     throw new Error('The feed has ended.')
@@ -124,7 +124,10 @@ export class Computer {
     return (await this.topology()).computers.find(({ isThis }) => isThis)?.id ?? ''
   }
 
-  /** Begins the sale of a standing place, or of this seat. @returns one try, which is repeated as a page repeats it */
+  /**
+   * Starts a sale of a standing place or the given seat. @returns a function that makes one attempt, and can be retried
+   * as a page would
+   */
   beginSale(seat?: number): () => Promise<string> {
     const expectedMinor = smallVenue[seat === undefined ? 'floor' : 'hall'].adultMinor
     const sale = {
@@ -145,7 +148,7 @@ export class Computer {
 
   sell = (seat?: number): Promise<string> => until(`${this.name} sells`, this.beginSale(seat))
 
-  /** As *Make room* does, for which a test would need gigabytes. */
+  /** Restarts a node as *Reclaim space* does. Triggering the real task would need gigabytes of data. */
   async restartNodeOf(other: Computer): Promise<void> {
     const script = join(import.meta.dirname, 'restart-node.ts')
     const child = this.#run('--import', 'tsx', script, this.dataDir, await other.id())
@@ -157,12 +160,12 @@ export class Computer {
     return join(this.dataDir, (await readAccess(this.dataDir))?.keeper ?? '', name)
   }
 
-  /** The generation, as its disk has it. */
+  /** The generation stored on this computer's disk. */
   async generation() {
     return (await readRecord(await this.inNodeAgentsFolder('')))?.roll.generation
   }
 
-  /** Starts what the system starts before anybody logs in. */
+  /** Starts the programs that the system runs at boot, before anyone logs in. */
   async boot(): Promise<void> {
     this.plug.mend()
     const { keeper = '' } = (await readAccess(this.dataDir)) ?? {}
@@ -173,7 +176,7 @@ export class Computer {
     await rm(await this.inNodeAgentsFolder('etcd'), { recursive: true })
   }
 
-  /** Makes a computer that is off believe that it has been off for this long. */
+  /** Makes a switched-off computer appear to have been off for this long. */
   async stayOffFor(hours: number): Promise<void> {
     const path = await this.inNodeAgentsFolder('house.json')
     const record = JSON.parse(await readFile(path, 'utf8'))

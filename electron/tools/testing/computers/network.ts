@@ -21,7 +21,7 @@ export function mayMakeNetworks(): boolean {
 /** Programs in a namespace read this folder's files instead of those in /etc. */
 const etcOf = (name: string) => `/etc/netns/${name}`
 
-/** A switch. It and each computer are network namespaces, so no packet reaches this machine's own network. */
+/** A simulated network switch. The switch and each computer are network namespaces, so no packets reach the host's network. */
 export class Network implements Disposable {
   readonly name = `ticketcd-${randomBytes(4).toString('hex')}`
   readonly #plugs: Plug[] = []
@@ -32,7 +32,7 @@ export class Network implements Disposable {
     ip(`-n ${this.name} link add name switch up type bridge`)
   }
 
-  /** An address that nobody has had lately. */
+  /** An address that has not been used recently. */
   lease = (): string => `10.77.0.${1 + (this.#leases++ % 250)}`
 
   plug(): Plug {
@@ -53,7 +53,7 @@ export class Network implements Disposable {
 const handsOverSocket =
   "const s = net.connect(process.argv[1], '127.0.0.1', () => process.send('', s, () => process.disconnect()))"
 
-/** One computer's place in the network, and all that can go wrong with its cable. */
+/** One computer's connection to the network, with the faults that can be injected into it. */
 export class Plug {
   readonly name: string
   address = ''
@@ -65,7 +65,7 @@ export class Plug {
     this.name = `${network.name}-${port}`
     ip(`netns add ${this.name}`)
     ip(`-n ${network.name} link add name ${port} up master switch type veth peer name lan netns ${this.name}`)
-    // Without an IPv6 address, the system itself sends nothing.
+    // Without an IPv6 address, the system generates no traffic of its own.
     ip(`-n ${this.name} link set lan addrgenmode none`)
     for (const device of ['lo', 'lan']) ip(`-n ${this.name} link set ${device} up`)
     this.readdress()
@@ -77,7 +77,7 @@ export class Plug {
     ip(`-n ${this.name} address add ${address}/24 broadcast + dev lan`)
   }
 
-  /** Programs that start here from now on find `host` at this address. */
+  /** Makes `host` resolve to this address for programs started on this computer from now on. */
   resolve(host: string, address: string): void {
     mkdirSync(etcOf(this.name), { recursive: true })
     writeFileSync(`${etcOf(this.name)}/hosts`, `127.0.0.1 localhost\n${address} ${host}\n`)
@@ -89,15 +89,19 @@ export class Plug {
   cut = () => void ip(`-n ${this.network.name} link set ${this.port} down`)
   mend = () => void ip(`-n ${this.network.name} link set ${this.port} up`)
 
-  /** A firewall: this computer can be called, and calls nobody. Only a caller's port is as high as these. */
+  /**
+   * Simulates a firewall that allows incoming connections but blocks outgoing ones. Only outgoing connections use ports
+   * in this range.
+   */
   barCalls(): void {
     ip(`netns exec ${this.name} sh -c`, 'echo 61000 65000 > /proc/sys/net/ipv4/ip_local_port_range')
     ip(`-n ${this.name} rule add to 10.77.0.0/24 ipproto tcp sport 61000-65000 prohibit`)
   }
 
-  /** Drops this share of the packets in each direction. @returns how to end that */
+  /** Drops this proportion of packets in each direction. @returns a function that ends the fault */
   lose(share: number): () => void {
-    // Classic BPF, because many kernels lack netem: draw a number, and pass the packet if that is above the limit.
+    // Use classic BPF, because many kernels lack netem. The filter passes a packet if a random number is above the
+    // threshold.
     const filter = `4,32 0 0 4294963256,37 0 1 ${Math.round(share * 2 ** 32)},6 0 0 0,6 0 0 2`
     const ends = Object.entries({ [this.name]: 'lan', [this.network.name]: this.port })
     for (const [space, device] of ends) {
@@ -109,13 +113,13 @@ export class Plug {
     }
   }
 
-  /** Makes packets queue for up to half a second. @returns how to end that */
+  /** Makes packets queue for up to half a second. @returns a function that ends the fault */
   delay(): () => void {
     ip(`netns exec ${this.name} tc qdisc add dev lan root tbf rate 1mbit burst 8kb latency 500ms`)
     return () => void ip(`netns exec ${this.name} tc qdisc delete dev lan root`)
   }
 
-  /** The processes that were started here. */
+  /** The processes started on this computer. */
   pids = (): number[] => ip(`netns pids ${this.name}`).split('\n').filter(Boolean).map(Number)
 
   signal(signal: NodeJS.Signals): void {
@@ -123,11 +127,11 @@ export class Plug {
       try {
         process.kill(pid, signal)
       } catch {
-        // It has ended since it was listed.
+        // The process has exited since it was listed.
       }
   }
 
-  /** No process gets to see another one die. */
+  /** Suspends all processes before killing them, so that none can react to another's death. */
   killAll(): void {
     this.signal('SIGSTOP')
     while (this.pids().length > 0) this.signal('SIGKILL')

@@ -1,4 +1,4 @@
-/** Run in a computer's network namespace: has its node agent restart the node of the computer with this id. */
+/** Runs in a computer's network namespace, and asks its node agent to restart the node on the computer with the given id. */
 import { readAccess } from '../../../cluster/data-folder'
 import { followNodeAgent } from '../../../cluster/node-agent'
 import { quietLog } from '../log'

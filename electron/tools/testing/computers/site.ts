@@ -14,7 +14,7 @@ import { admin, Computer } from './computer'
 import { Network } from './network'
 import { until } from './until'
 
-/** A building with computers on one switch. With `TICKETCD_KEEP_SITE`, their folders and logs stay afterwards. */
+/** A building with computers on one switch. Set `TICKETCD_KEEP_SITE` to keep their folders and logs afterwards. */
 export class Site implements Disposable {
   readonly folder = mkdtempSync(join(tmpdir(), 'box-office-site-'))
   readonly #network = new Network()
@@ -23,7 +23,7 @@ export class Site implements Disposable {
     return new Computer(name, join(disk, name), this.#network.plug())
   }
 
-  /** A new computer that has joined with a code, and has sold. */
+  /** Adds a computer that joins with a code and then makes a sale. */
   async join(name: string, inviter: Computer, flags = ['--keeps-data']): Promise<Computer> {
     const computer = this.add(name)
     await computer.switchOn('--join', await inviter.invite(...flags))
@@ -65,7 +65,7 @@ export async function keysAt<Value>(computer: Computer, prefix: string): Promise
   }
 }
 
-/** The orders that these computers have confirmed, and that the first one's venue lacks. */
+/** The orders confirmed by these computers that are missing from the first computer's venue. */
 export async function lackedAt(...computers: [Computer, ...Computer[]]): Promise<string[]> {
   const sold = computers.flatMap(({ sold }) => sold)
   const stored = new Set(

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 
 const withinMs = 180_000
 
-/** Looks again and again until `look` gives something. @param what is awaited, for the error */
+/** Polls until `look` returns a value. @param what describes the condition, for the error message */
 export async function until<T>(
   what: string,
   look: () => T | Promise<T>,

@@ -18,22 +18,22 @@ export interface StoredKeyValues {
 
 /** A small venue after some sales without postings, as release 0.8.0 wrote it. The string fields are etcd keys. */
 export interface Business extends StoredKeyValues {
-  /** Sold out of a basket: seats 0 and 1. */
+  /** Sold from a basket: seats 0 and 1. */
   seated: string
-  /** Sold at once: three numbers of the floor, drawn at random. */
+  /** Sold without a hold: three randomly chosen slots on the floor. */
   stood: string
-  /** The till's third and last: seat 5. */
+  /** The till's third and last sale: seat 5. */
   last: string
-  /** A try that was given up. */
+  /** An abandoned attempt. */
   abandoned: string
   /** Open: seats 10 and 11. */
   basket: string
-  /** Sold in the past by another till, to a customer: numbers 190 and 191 of the floor. */
+  /** An earlier sale to a customer by another till: slots 190 and 191 on the floor. */
   bought: string
   purchase: string
 }
 
-/** Sells in the small venue, in every way that leaves a key. */
+/** Makes every kind of sale that writes a key in the small venue. */
 export async function openBusiness(cluster: TestCluster): Promise<Business> {
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
@@ -69,7 +69,7 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   }
 }
 
-/** A sale of the past to a customer, as the demo and `populate` write theirs. */
+/** A historical sale to a customer, written the same way as by the demo and `populate`. */
 function boughtBefore() {
   const books = openBooks('F01')
   const at = '2026-10-01T10:00:00.000Z'
@@ -107,7 +107,7 @@ export async function everything(connection: Connection): Promise<KeyValue[]> {
   return all
 }
 
-/** Copies the business into a fresh namespace. Keys that had a lease get `leaseId`. */
+/** Copies the fixture into a fresh namespace. Keys that had a lease get `leaseId`. */
 export async function copyOf(
   { kvs }: StoredKeyValues,
   cluster: TestCluster,
@@ -119,7 +119,7 @@ export async function copyOf(
   return { connection, leaseId }
 }
 
-/** The value at a key of the business. */
+/** The fixture's value for a key. */
 export function storedAt({ kvs }: StoredKeyValues, key: string): string {
   const kv = kvs.find(candidate => candidate.key === key)
   if (!kv) throw new Error(`${key} is not in the business`)
@@ -137,7 +137,7 @@ export function edited(business: StoredKeyValues, key: string, changes: Record<s
   return put(key, JSON.stringify(value))
 }
 
-/** Rewrites the till's last audit record with `changes` (as in `edited`) and a new hash, and updates its ledger. */
+/** Rewrites the till's last audit record with `changes` (as in `edited`) and a new hash, and updates the till's sequences. */
 export function lastRecord(
   business: StoredKeyValues,
   changes: Record<string, unknown>,
@@ -146,7 +146,7 @@ export function lastRecord(
   return sealed(business, changed(business, lastRecordKey(business), changes), sequences)
 }
 
-/** Appends a copy of the till's last audit record with `changes`, and updates its ledger. */
+/** Appends a copy of the till's last audit record with `changes`, and updates the till's sequences. */
 export function oneMoreRecord(
   business: StoredKeyValues,
   changes: Record<string, unknown>,

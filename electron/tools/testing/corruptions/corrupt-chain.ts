@@ -3,7 +3,7 @@ import { chainHash } from '../../../data/keyspace/audit-chain'
 import { edited, storedAt } from './business'
 import { type NamedCorruption, notFound, recordKey, sequencesKey } from './corruption'
 
-/** Audit records that disagree with their chain, their ledger or their sale. */
+/** Audit records that are inconsistent with their hash chain, their till's sequences or their sale. */
 export const corruptChain: NamedCorruption[] = [
   [
     'an audit record that was changed',

@@ -7,7 +7,7 @@ import { edited, lastRecord, oneMoreRecord, storedAt } from './business'
 import { type NamedCorruption, recordKey, sequencesKey } from './corruption'
 import type { DrawerBusiness } from './drawer-business'
 
-/** Rewrites the last Z report with `changes` and a hash that fits, as a careful forger would. */
+/** Rewrites the last Z report with `changes` and a matching hash, as a careful forger would. */
 function forged(b: DrawerBusiness, changes: Record<string, unknown>): Op[] {
   const op = edited(b, b.z2, changes)
   const closing = JSON.parse('value' in op ? op.value : '')
@@ -15,7 +15,7 @@ function forged(b: DrawerBusiness, changes: Record<string, unknown>): Op[] {
   return [put(b.z2, JSON.stringify({ ...closing, hash })), edited(b, seriesKey, { zHash: hash })]
 }
 
-/** A settlement of one event with a hash that fits, which no till has closed. */
+/** A fabricated settlement for one event, with a valid hash. */
 function madeUp(number: number, changes: Partial<Settlement> = {}): Op {
   const lines = [lineOf(['recital', 'Recital', null, null, 1, 100, 0, 0, 100])]
   const terms = { shareBasisPoints: 100_00, costsMinor: 0, costsFor: '', paidBy: 'transfer' as const }
@@ -59,7 +59,7 @@ function closingOctober(b: DrawerBusiness, minor: number): Op[] {
   return oneMoreRecord(b, { action: 'month-closed', subject: october, detail, posting: undefined })
 }
 
-/** A record that leaves out the Z numbers after the last report, up to `lastZ`. */
+/** A record that skips the Z numbers after the last report, up to `lastZ`. */
 function skipping(b: DrawerBusiness, lastZ: number): Op[] {
   const from = JSON.parse(storedAt(b, seriesKey))
   const detail = { from, to: { ...from, lastZ } }

@@ -2,7 +2,7 @@ import { put } from '../../../cluster/etcd/txn'
 import { edited } from './business'
 import { adultMinor, type NamedCorruption, orderIdOf } from './corruption'
 
-/** A gift card of 20.00 that says that this order sold it. */
+/** A gift card worth 20.00 that claims to have been sold in this order. */
 const giftOf = (orderKey: string) =>
   put(
     'gift:G1',
@@ -15,7 +15,7 @@ const giftOf = (orderKey: string) =>
     }),
   )
 
-/** Vouchers, gift cards and articles that disagree with their orders. */
+/** Vouchers, gift cards and merchandise that are inconsistent with their orders. */
 export const corruptGoods: NamedCorruption[] = [
   [
     'a voucher used more often than orders say',

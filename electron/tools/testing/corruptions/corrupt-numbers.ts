@@ -2,7 +2,7 @@ import { remove } from '../../../cluster/etcd/txn'
 import { edited } from './business'
 import { apart, type NamedCorruption, notFound, recordKey, sequencesKey } from './corruption'
 
-/** What an order says of its invoice. */
+/** The invoice details stored in an order. */
 const invoiceOf = (number: string) => ({
   number,
   issuedAt: '2026-11-20T12:00:00.000Z',
@@ -10,7 +10,7 @@ const invoiceOf = (number: string) => ({
   buyer: { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' },
 })
 
-/** Numbers of orders, receipts and invoices that are missing, or were given twice. */
+/** Missing or duplicate order, receipt and invoice numbers. */
 export const corruptNumbers: NamedCorruption[] = [
   [
     'a receipt number that nothing has',

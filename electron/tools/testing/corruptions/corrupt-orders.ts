@@ -12,7 +12,7 @@ import {
   sequencesKey,
 } from './corruption'
 
-/** Orders whose money does not add up, and keys that disagree with their order. */
+/** Orders whose amounts do not add up, and keys that are inconsistent with their order. */
 export const corruptOrders: NamedCorruption[] = [
   [
     'a total that is not what the lines make',

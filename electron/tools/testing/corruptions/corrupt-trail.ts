@@ -6,7 +6,7 @@ const pinHash = '$argon2id$v=19$m=19456,t=2,p=1$c29tZXNhbHQ$aGFzaA'
 const person = (fields: Record<string, unknown>) =>
   JSON.stringify({ v: 1, username: 'ada', name: 'Ada', role: 'manager', state: 'active', ...fields })
 
-/** Changes that halve the price and the payment of the till's last sale, with `why` as the justification. */
+/** Changes that halve the price and payment of the till's last sale, with `why` as the justification. */
 const halved = (why: { approvedBy: string; reason: string }) => ({
   'lines.0.priceMinor': adultMinor / 2,
   'lines.0.repriced': { listedMinor: adultMinor, ...why },
@@ -21,7 +21,7 @@ export const corruptTrail: NamedCorruption[] = [
     'numbers in an audit record that leap',
     b => ({
       plant: lastRecord(b, { 'numbers.receipt': 5 }),
-      // Side effect: the record no longer matches the ledger, or the receipt that it should have issued.
+      // Side effect: the record no longer matches the till's sequences, or the receipt that it should have issued.
       found: [
         `audit-numbers ${recordKey(3)}`,
         `number-record ${b.last}`,

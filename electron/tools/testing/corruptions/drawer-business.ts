@@ -12,12 +12,12 @@ import { everything, type StoredKeyValues } from './business'
 const { adultMinor } = smallVenue.hall
 
 /**
- * A small venue with two closed shifts and an open one. The till's audit records are: 1 opens shift 1, 2 sells, 3 drops
- * cash, 4 counts, 5 closes; 6 switches the signing device on; 7 to 9 open, count and close shift 3; 10 opens shift 4, 11
- * sells, which is not signed yet. Shift 2 is the safe's.
+ * A small venue with two closed shifts and one open shift. In the till's audit trail, record 1 opens shift 1, 2 is a
+ * sale, 3 a cash drop, 4 the count and 5 the close. Record 6 enables the signing device, and 7 to 9 open, count and close
+ * shift 3. Record 10 opens shift 4, and 11 is a sale that is not yet signed. Shift 2 belongs to the safe.
  */
 export interface DrawerBusiness extends StoredKeyValues {
-  /** The keys of the two Z reports, of the drop, of the last order, and of the second Z report's signature. */
+  /** The keys of the two Z reports, the cash drop, the last order and the second Z report's signature. */
   z1: string
   z2: string
   drop: string
@@ -29,7 +29,7 @@ export async function openDrawerBusiness(cluster: TestCluster): Promise<DrawerBu
   const namespace = cluster.freshNamespace()
   const connection = cluster.connection(namespace)
   await openSmallVenue(connection)
-  // The clock stands still, so that no business day ends meanwhile.
+  // Freeze the clock, so that the business day cannot end during set-up.
   const now = Date.now()
   const clock = { ...systemClock, now: () => now }
   await using till = await startTerminal(cluster, { namespace, clock, version: '0.9.0' })

@@ -2,21 +2,21 @@ import { byte, counted, digits, text } from './wire'
 
 export const deviceId = '52500041'
 
-/** A transaction that the terminal has had with its bank, approved or not. */
+/** A transaction between the card terminal and its bank, whether approved or not. */
 export interface Transaction {
   kind: 'payment' | 'reversal' | 'refund' | 'end-of-day'
   amountMinor: number
   /** `00`: approved. */
   result: string
-  /** Both its trace number and its receipt's number. */
+  /** Serves as both the trace number and the receipt number. */
   number: number
-  /** For an end of day: how many transactions it has handed in. */
+  /** For an end of day: the number of transactions submitted. */
   count?: number
   /** For a reversal: the number of the payment. */
   of?: number
 }
 
-/** What a terminal remembers. It begins with yesterday's end of day. */
+/** A card terminal's transaction log, which starts with yesterday's end of day. */
 export function createBooks() {
   const all: Transaction[] = [{ kind: 'end-of-day', amountMinor: 0, result: '00', number: 1 }]
   const approved = () => all.filter(({ result }) => result === '00')
@@ -59,7 +59,7 @@ export function statusOf({ kind, amountMinor, result, number, count = 0 }: Trans
   return `${common}490978${card}29${deviceId}87${digits(number, 2)}`
 }
 
-/** The lines of a transaction's receipts: the merchant's, and the customer's if there is a customer. */
+/** The lines of a transaction's receipts: the merchant copy, and the customer copy if applicable. */
 export function receiptsOf({ kind, amountMinor, result, number }: Transaction): string[][] {
   const amount = `EUR ${(amountMinor / 100).toFixed(2).replace('.', ',')}`
   const lines = [

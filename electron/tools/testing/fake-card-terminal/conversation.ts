@@ -5,12 +5,12 @@ import { heardOn, messageOf, text, tlv } from './wire'
 
 /**
  * What happens once the terminal asks for a card:
- * - `waits`: nothing, until the test says more or the till aborts;
+ * - `waits`: nothing, until the test supplies an outcome or the till aborts;
  * - `cancels`: the customer presses the red key;
- * - `too-late`: the terminal waits for the till's abort, refuses it, and approves;
- * - `falls-silent`: it sends nothing more, and charges nothing;
- * - `cut-…`: the connection breaks before the bank is asked, or after the bank has approved;
- * - `reverses-itself`: it breaks after the approval, and the terminal then reverses the payment.
+ * - `too-late`: the terminal waits for the till's abort, rejects it, and approves the payment;
+ * - `falls-silent`: the terminal stops responding and charges nothing;
+ * - `cut-…`: the connection drops before the bank is contacted, or after the bank has approved;
+ * - `reverses-itself`: the connection drops after approval, and the terminal then reverses the payment.
  */
 export type CardScenario =
   | 'approves'
@@ -25,27 +25,27 @@ export type CardScenario =
 
 export interface Behaviour {
   password: string
-  /** The ISO number of its currency. */
+  /** The numeric ISO code of its currency. */
   currency: string
   isBusy: boolean
-  /** How long it takes to complete a registration that it has confirmed. */
+  /** How long it takes to complete a registration after acknowledging it. */
   registersInMs: number
-  /** `03` asks for an initialisation and a diagnosis. */
+  /** `03` requests initialisation and diagnosis. */
   statusByte: string
-  /** It knows "Repeat Receipt". */
+  /** Whether it supports "Repeat Receipt". */
   repeats: boolean
-  /** It prints with "Print Text-Block" if the till permits that, and otherwise line by line. */
+  /** Whether it uses "Print Text-Block" when the till allows it, rather than printing line by line. */
   printsBlocks: boolean
 }
 
 export interface Device {
   books: FakeCardRecords
   behaviour: Behaviour
-  /** Resolves to what the customer does. */
+  /** Resolves to the customer's action. */
   askForCard(): Promise<CardScenario>
 }
 
-/** Serves one connection of a till. Rejects if the till breaks the protocol. */
+/** Serves one connection from a till. Rejects if the till violates the protocol. */
 export async function converse(socket: Socket, { books, behaviour, askForCard }: Device): Promise<void> {
   const heard = heardOn(socket)
   let coming = heard.next()
@@ -58,7 +58,7 @@ export async function converse(socket: Socket, { books, behaviour, askForCard }:
     coming = heard.next()
     return value ?? undefined
   }
-  /** Sends a message, and waits for the till's confirmation. */
+  /** Sends a message and waits for the till's acknowledgement. */
   async function tell(control: string, data?: string) {
     write(control, data)
     let answer = await next()

@@ -5,7 +5,7 @@ import { type Behaviour, converse, type CardScenario } from './conversation'
 
 export { deviceId } from './books'
 
-/** A card terminal on loopback that speaks ZVT. Its customers approve, unless a test says otherwise. */
+/** A fake ZVT card terminal on loopback. It approves payments unless a test specifies otherwise. */
 export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
   const usual = {
     password: '123456',
@@ -34,7 +34,7 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
   const server = createServer({ noDelay: true }, socket => {
     sockets.add(socket.on('error', () => {}).on('close', () => sockets.delete(socket)))
     converse(socket, { books, behaviour, askForCard }).catch((fault: unknown) => {
-      // An error with a code is that of a connection which the till has ended.
+      // An error with a code only means that the till closed the connection.
       if (!Object(fault).code) faults.push(fault)
     })
   })
@@ -42,7 +42,7 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
   const { port } = server.address() as AddressInfo
 
   return {
-    /** What a till needs to reach it. */
+    /** The settings that a till needs to connect to it. */
     settings: {
       protocol: 'zvt' as const,
       host: '127.0.0.1',
@@ -52,15 +52,15 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
     },
     behaviour,
     books,
-    /** Says what happens with the next cards, in this order. */
+    /** Queues the outcomes for the next cards, in order. */
     plan: (...happenings: CardScenario[]) => void planned.push(...happenings),
-    /** Lets the next card wait. Resolves, once the terminal asks for it, to a function that says what happens then. */
+    /** Pauses the next card payment. Once the terminal asks for the card, resolves to a function that sets the outcome. */
     nextCard: () =>
       new Promise<(happens: CardScenario) => void>(resolve => {
         planned.push('waits')
         onWaiting = () => resolve(waiting)
       }),
-    /** @throws if a till has broken the protocol */
+    /** @throws if a till has violated the protocol */
     async [Symbol.asyncDispose]() {
       for (const socket of sockets) socket.destroy()
       await new Promise(resolve => server.close(resolve))

@@ -2,24 +2,24 @@ import { on } from 'node:events'
 import type { Socket } from 'node:net'
 
 /*
- * The terminal's side of ZVT. Messages are written as hex text, as the specification prints them, and share no code
- * with the driver.
+ * The card terminal's side of ZVT. Messages are written as hex strings, as in the specification. No code is shared with
+ * the driver.
  */
 
 export const digits = (value: number, bytes: number) => String(value).padStart(bytes * 2, '0')
 export const byte = (value: number) => value.toString(16).padStart(2, '0')
 const bytesIn = (hex: string) => hex.length / 2
 
-/** Text in code page 437, of whose upper half the receipts use one letter. */
+/** Encodes text in code page 437. The receipts use only one character from its upper half. */
 export const text = (words: string) => Buffer.from(words.replaceAll('ä', '\x84'), 'latin1').toString('hex')
 
-/** A value after its tag and its length. */
+/** A value prefixed with its tag and length. */
 export function tlv(tag: string, value: string): string {
   const length = bytesIn(value)
   return tag + (length < 128 ? byte(length) : `82${length.toString(16).padStart(4, '0')}`) + value
 }
 
-/** A value after its length, which has one byte for each decimal digit. */
+/** A value prefixed with its length, encoded as one byte per decimal digit. */
 export const counted = (places: 2 | 3, value: string) =>
   String(bytesIn(value)).padStart(places, '0').replace(/\d/g, 'f$&') + value
 
@@ -34,7 +34,7 @@ export interface ReceivedCommand {
   data: string
 }
 
-/** The till's messages, until the connection ends. */
+/** Yields the till's messages until the connection closes. */
 export async function* heardOn(socket: Socket): AsyncGenerator<ReceivedCommand, void> {
   let hex = ''
   for await (const [bytes] of on(socket, 'data', { close: ['close'] })) {

@@ -1,4 +1,4 @@
-/** What a printer does with the bytes it gets. */
+/** A command decoded from the bytes sent to a printer. */
 export type PrinterCommand =
   | { does: 'text'; bytes: number[] }
   | { does: 'feed' }
@@ -11,8 +11,8 @@ export type PrinterCommand =
   | { does: 'tell-when-printed' | 'tell-model' }
 
 /**
- * Finds the real-time commands DLE EOT and DLE DC4 as a printer does: when they arrive, and wherever they stand, even
- * inside a picture.
+ * Detects the real-time commands DLE EOT and DLE DC4 as a printer does: on arrival and at any position, even inside image
+ * data.
  */
 export function createRealTimeDecoder(): { take(bytes: Uint8Array): PrinterCommand[] } {
   let last = ''
@@ -27,13 +27,13 @@ export function createRealTimeDecoder(): { take(bytes: Uint8Array): PrinterComma
   }
 }
 
-/** Decodes the commands that wait for their turn. An unknown command is an error, because a real printer would print rubbish. */
+/** Decodes the buffered (non-real-time) commands. An unknown command is an error, because a real printer would print rubbish. */
 export function createDecoder(): { take(bytes: Uint8Array): PrinterCommand[] } {
   let left: number[] = []
   let code = ''
   let module = 3
 
-  /** The command at the head of `left` with its length; undefined while more of it has to come. */
+  /** The command at the start of `left`, with its length. Undefined if it is still incomplete. */
   const next = (): { length: number; command?: PrinterCommand } | undefined => {
     const [a = 0, b, c, d, e] = left
     const has = (count: number) => left.length >= count

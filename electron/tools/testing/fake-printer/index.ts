@@ -6,9 +6,9 @@ import { automaticStatus, paperStatus, realTimeStatus, type Sensors } from './st
 export type { FakePrintout } from './paper'
 
 /**
- * How the printer behaves from now on. `off` hangs up and loses its buffer. `out-of-paper` and `cover-open` carry out
- * only real-time commands, and keep the rest until the printer is well again. `mute` prints and never answers.
- * `garbled` answers with rubbish. `stuck` prints and confirms no paper; `stuck-after-one` confirms one piece.
+ * The printer's simulated condition. `off` disconnects and loses its buffer. `out-of-paper` and `cover-open` execute only
+ * real-time commands, and buffer the rest until the printer recovers. `mute` prints but never responds. `garbled`
+ * responds with rubbish. `stuck` prints but never confirms a sheet, and `stuck-after-one` confirms only one.
  */
 export type Mood =
   | 'well'
@@ -21,49 +21,49 @@ export type Mood =
   | 'stuck'
   | 'stuck-after-one'
 
-/** What kind of printer it is. */
+/** The printer's model and features. */
 export interface Make {
   /** 576 for 48 columns (the default), 512 for 42. */
   dots?: number
-  /** Its answer to GS I 67. Empty: it gives none. */
+  /** The response to GS I 67. If empty, the printer does not respond. */
   model?: string
-  /** It reports by itself when the drawer opens and when it stops or goes on, with XOFF and XON in between. */
+  /** Whether it reports automatically when the drawer opens and when printing stops or resumes, interleaved with XOFF and XON. */
   hasAutomaticStatus?: boolean
-  /** It does not know DLE EOT and DLE DC4, or GS r. */
+  /** Unsupported commands: DLE EOT and DLE DC4, or GS r. */
   lacks?: readonly ('real-time' | 'marks')[]
-  /** It takes nothing more from the network once so many commands wait in its buffer. */
+  /** The printer stops reading from the network once this many commands are buffered. */
   bufferCommands?: number
-  /** How long each cut takes. Default: no time. */
+  /** How long each cut takes. Default: 0. */
   cutMs?: number
 }
 
 export interface FakePrinter extends AsyncDisposable {
   readonly port: number
-  /** Every piece of paper that was cut off, in order. */
+  /** Every sheet cut so far, in order. */
   readonly sheets: FakePrintout[]
-  /** How often the drawer was kicked. */
+  /** The number of times the drawer was kicked. */
   readonly kicks: number
   /** When the drawer was last kicked, on the monotonic clock. */
   readonly lastKickAt: number
-  /** When each status question came, on the monotonic clock. */
+  /** When each status request arrived, on the monotonic clock. */
   readonly askedAt: number[]
   become(mood: Mood): Promise<void>
-  /** Takes on `mood` after so many more pieces of paper, at the first letters of the next one. */
+  /** Switches to `mood` after `pieces` more sheets, at the first characters of the following sheet. */
   becomeAfter(pieces: number, mood: Mood): void
-  /** Resolves once the printer has had `count` status questions in total. */
+  /** Resolves once the printer has received `count` status requests in total. */
   asked(count: number): Promise<void>
-  /** Settles when nobody is connected to it. */
+  /** Resolves when no client is connected. */
   hungUp(): Promise<void>
   /** Resolves once the drawer has been kicked `count` times in total. */
   kicked(count: number): Promise<void>
-  /** Resolves once `count` pieces of paper have been cut off in total. */
+  /** Resolves once `count` sheets have been cut in total. */
   printed(count: number): Promise<void>
 }
 
 const [xon, xoff] = [0x11, 0x13]
 const rubbish = [0x00, 0x12, 0xfe, 0x41, 0x9c, 0x00]
 
-/** A roll printer on a loopback port that behaves as Epson's manuals say, and renders its paper as images. */
+/** A fake roll printer on a loopback port that follows Epson's manuals and renders its output as images. */
 export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
   const { dots = 576, model = 'TM-T20II', lacks = [], bufferCommands = Number.POSITIVE_INFINITY } = make
   const sheets: FakePrintout[] = []

@@ -3,28 +3,28 @@ import jsQR from 'jsqr'
 import { encodeQR } from 'qr'
 import type { PrinterCommand } from './decode'
 
-/** A piece of paper that was cut off. */
+/** A printed sheet, cut from the roll. */
 export interface FakePrintout {
   /** The lines printed in the printer's own font. */
   lines: string[]
-  /** What the QR codes on its picture say, as a camera reads them. */
+  /** The contents of the QR codes in its image, decoded as a camera would. */
   code: string | undefined
   /** How many lines were sent as images. */
   pictures: number
   /** No line, picture or code was wider than the paper. */
   fits: boolean
-  /** The paper, as it looks. */
+  /** An image of the sheet. */
   png: Buffer
 }
 
 const lineHeight = 30
 const letterWidth = 12
 const margin = 24
-/** Windows-1252 from 0x80 to 0x9f; Node's own decoder takes it for Latin-1. */
+/** Windows-1252 from 0x80 to 0x9f, which Node's own decoder treats as Latin-1. */
 const page = '€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ'
 const western = (byte: number) =>
   byte >= 0x80 && byte < 0xa0 ? page[byte - 0x80] : String.fromCharCode(byte)
-/** The printer's first code page. Only the horizontal line of its box-drawing characters is used. */
+/** The printer's first code page. The horizontal line is the only box-drawing character used. */
 const boxes = (byte: number) => (byte < 0x80 ? String.fromCharCode(byte) : byte === 0xc4 ? '─' : '�')
 
 /** Prints commands on paper `dots` wide, until it is cut. */
@@ -108,7 +108,7 @@ export function createPaper(dots: number) {
     return context
   }
 
-  /** What was printed since the last cut. Its picture is drawn only when somebody looks at it. */
+  /** The output since the last cut. Its image is rendered lazily. */
   const sheet = (): FakePrintout => {
     const parts = drawn
     const cut = {
@@ -137,7 +137,7 @@ export function createPaper(dots: number) {
   }
 
   return {
-    /** @returns the piece of paper that a cut takes off. */
+    /** @returns the finished sheet, if the command is a cut. */
     take(command: PrinterCommand): FakePrintout | undefined {
       if (command.does === 'cut') return sheet()
       if (command.does === 'text') line.push({ ...style, text: command.bytes.map(letters).join(''), x: 0 })

@@ -3,8 +3,8 @@ import { createServer, type Socket } from 'node:net'
 import { drawPorts } from '../../../cluster/etcd/local/ports'
 
 /**
- * A printer's network port on loopback. It serves one connection; the data of others waits until that one is closed.
- * Source: Epson, UB-E02 Technical Reference, 4.5.
+ * A printer's network port on loopback. It serves one connection at a time, and data from other connections waits until
+ * that one closes. Source: Epson, UB-E02 Technical Reference, 4.5.
  */
 export async function openPort(on: { packet(bytes: Uint8Array): void; hangUp(): void }) {
   const sockets: Socket[] = []
@@ -29,11 +29,11 @@ export async function openPort(on: { packet(bytes: Uint8Array): void; hangUp(): 
     get connections() {
       return sockets.length
     },
-    /** Sends to whoever is being served. */
+    /** Sends bytes to the active connection. */
     say(...bytes: number[]) {
       if (sockets[0]?.writable) sockets[0].write(Uint8Array.from(bytes))
     },
-    /** A printer with a full buffer takes no more bytes from the network. */
+    /** A printer with a full buffer stops reading from the network. */
     setFull(is: boolean) {
       isFull = is
       serve()

@@ -1,4 +1,4 @@
-// A printer's status bytes, as Epson's ESC/POS reference has them.
+// A printer's status bytes, as defined in Epson's ESC/POS reference.
 
 export interface Sensors {
   isOutOfPaper: boolean
@@ -8,14 +8,14 @@ export interface Sensors {
 
 const bits = (mask: number, isSet: boolean) => (isSet ? mask : 0)
 
-/** The answer to DLE EOT `n`. */
+/** The response to DLE EOT `n`. */
 export function realTimeStatus(n: number, { isOutOfPaper, isCoverOpen, isPaperLow }: Sensors): number {
   if (n === 2) return 0x12 | bits(0x04, isCoverOpen) | bits(0x20, isOutOfPaper)
   if (n === 4) return 0x12 | bits(0x0c, isPaperLow) | bits(0x60, isOutOfPaper)
   return 0x12
 }
 
-/** The answer to GS r 1. */
+/** The response to GS r 1. */
 export const paperStatus = ({ isOutOfPaper, isPaperLow }: Sensors) =>
   bits(0x03, isPaperLow) | bits(0x0c, isOutOfPaper)
 

@@ -1,4 +1,4 @@
-/** The one account of the test's server. Its mailbox gets the messages that come back. */
+/** The test server's only account. Its mailbox receives bounces. */
 export const account = {
   user: 'box-office',
   password: 'harbour-lights-9',
@@ -11,8 +11,8 @@ export interface MailServerPaths {
 }
 
 /**
- * Exim listens on the loopback, takes mail only for `example.test` and only after a sign-in, and has no way to send
- * anything on. It refuses `nobody…` at once and `busy…` for now; it takes mail for `gone…`, and sends it back.
+ * Exim listens on loopback, requires authentication, accepts mail only for `example.test`, and cannot relay. It rejects
+ * `nobody…` permanently and `busy…` temporarily. It accepts mail for `gone…` and then bounces it.
  */
 export const eximConfiguration = ({ folder, ports }: MailServerPaths) => `
 primary_hostname = mail.example.test
@@ -84,7 +84,7 @@ plain:
   server_condition = \${if and{{eq{$auth2}{${account.user}}}{eq{$auth3}{${account.password}}}}}
 `
 
-/** Dovecot serves the sender's mailbox on the loopback, with STARTTLS. */
+/** Dovecot serves the sender's mailbox on loopback, with STARTTLS. */
 export const dovecotConfiguration = ({ folder, ports }: MailServerPaths) => `
 protocols = imap
 listen = 127.0.0.1

@@ -1,15 +1,18 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 
-/** Where the line stops, once: at what the till `says`, or at what the server `answers`. Those bytes are not passed on. */
+/**
+ * The point at which the proxy stalls, once: when the till's data matches `says`, or the server's matches `answers`. The
+ * matching bytes are not forwarded.
+ */
 export interface Cut {
   says?: RegExp
   answers?: RegExp
-  /** Called there. If it returns `go-on`, the bytes are passed on after all; else the line stays silent. */
+  /** Called at that point. If it returns `go-on`, the bytes are forwarded after all. Otherwise the connection stays stalled. */
   there(): 'go-on' | undefined
 }
 
-/** A line to a mail server without encryption, which can stop at any point of the talk. */
+/** An unencrypted proxy to a mail server that can stall at any point in the conversation. */
 export async function startCuttingLine(serverPort: number, cut: Cut) {
   const sockets = new Set<Socket>()
   let isUsed = false
@@ -36,7 +39,7 @@ export async function startCuttingLine(serverPort: number, cut: Cut) {
   }
   return {
     port: (line.address() as AddressInfo).port,
-    /** Breaks the open connections. New ones pass. */
+    /** Drops the open connections. New ones are still accepted. */
     hangUp,
     [Symbol.dispose]() {
       hangUp()

@@ -18,22 +18,22 @@ const exim = '/usr/sbin/exim4'
 const dovecot = '/usr/sbin/dovecot'
 
 export const hasMailServers = process.getuid?.() === 0 && [exim, '/usr/lib/dovecot/imap'].every(existsSync)
-/** For the title of a test that is skipped without them. */
+/** A title suffix for tests that are skipped when the mail servers are unavailable. */
 export const needsMailServers = '(only as root, with Debian’s Exim and Dovecot)'
 
 export interface TestMailServer extends AsyncDisposable {
   ports: MailServerPaths['ports']
-  /** What a venue saves to send through it, with STARTTLS. */
+  /** The settings for sending through this server, with STARTTLS. */
   settings: MailServer
   /** The messages that were delivered to this address. */
   received(address: string): Promise<Email[]>
-  /** How many messages the server has taken for this address. It counts them before it answers. */
+  /** The number of messages accepted for this address. The server counts each one before responding. */
   taken(address: string): Promise<number>
-  /** From now on the server takes mail for `busy…`. */
+  /** Makes the server start accepting mail for `busy…`. */
   beReady(): Promise<void>
 }
 
-/** Starts Exim and Dovecot with their own configuration, in a temporary folder and on free ports of the loopback. */
+/** Starts Exim and Dovecot with their own configuration, in a temporary folder and on free loopback ports. */
 export async function startMailServer(): Promise<TestMailServer> {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-mail-'))
   const [starttls = 0, tls = 0, imap = 0] = await drawPorts(3)

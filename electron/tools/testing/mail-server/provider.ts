@@ -4,16 +4,16 @@ import { createInterface } from 'node:readline'
 import type { MailServer } from '#shared/mail/mail'
 import { account } from './configuration'
 
-/** An SMTP server on the loopback that gives the answers of the large providers. */
+/** An SMTP server on loopback that imitates the responses of the major providers. */
 export async function startProvider() {
   const sockets = new Set<Socket>()
   const provider = {
     taken: [] as { to: string; source: string }[],
     connections: 0,
-    /** How many more messages it takes before it answers as Gmail does at its limit. */
+    /** The number of further messages it accepts before returning Gmail's limit-exceeded response. */
     left: Number.POSITIVE_INFINITY,
     perConnection: Number.POSITIVE_INFINITY,
-    /** Its answer to a command or to the closing dot, in place of the usual one. */
+    /** Overrides the response to a command or to the terminating dot. */
     refuses: (_line: string): string | false => false,
     hangUp() {
       for (const socket of sockets) socket.destroy()

@@ -8,11 +8,11 @@ import { inProject } from '../../packaging/application'
 
 const run = promisify(execFile)
 
-/** Release 0.10.0, the last whose packages had no Electron. */
+/** Release 0.10.0, the last to be packaged without Electron. */
 const commit = '8eae4a00'
 const kept = inProject('node_modules/.cache/ticketcd', `package-${commit}`)
 
-/** A shallow clone and a source archive lack the commit. `git fetch --unshallow` gets it. */
+/** The commit is missing from shallow clones and source archives. `git fetch --unshallow` fetches it. */
 export const hasOldPackage =
   existsSync(kept) ||
   (await run('git', ['cat-file', '-e', commit], { cwd: inProject() }).then(Boolean, () => false))

@@ -11,7 +11,7 @@ import { makeTarball } from '../../packaging/linux'
 
 const run = promisify(execFile)
 
-/** Fills `folder` with links to the files of a package, whose command then calls itself `newer`. */
+/** Fills `folder` with links to a package's files, and makes its command report the version `newer`. */
 export async function linkAsVersion(installed: string, folder: string, newer: string): Promise<void> {
   await mkdir(folder, { recursive: true })
   await run('cp', ['-al', ...(await readdir(installed)), folder], { cwd: installed })
@@ -20,7 +20,7 @@ export async function linkAsVersion(installed: string, folder: string, newer: st
   await run('sed', ['-i', `s/"${version}"/"${newer}"/`, ...scripts], { cwd })
 }
 
-/** Offers a laid-out package as an update, beside its folder. It is not compressed. @returns where a till must look */
+/** Publishes a staged package as an uncompressed update, next to its folder. @returns the update source for a till to check */
 export async function offer(folder: string, offered: string): Promise<string> {
   const source = dirname(folder)
   const name = `${programName}.tar`

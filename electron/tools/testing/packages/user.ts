@@ -20,13 +20,13 @@ export const patiently = { timeout: 120_000, interval: 200 }
 const nobody = 65_534
 const ids = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : undefined
 
-/** Makes a folder that belongs to the ordinary user. */
+/** Creates a folder owned by the unprivileged user. */
 export async function ownFolder(path: string): Promise<void> {
   await mkdir(path, { recursive: true })
   if (ids) await chown(path, ids.uid, ids.gid)
 }
 
-/** Somebody who is not root, and has no Node, no etcd, no browser and no cache of their own. */
+/** A non-root user with no Node, etcd, browser or cache of their own. */
 export async function ordinaryUser(home: string, command: string, display: Record<string, string>) {
   await ownFolder(home)
   const graphics = installedElectron()?.args.filter(arg => arg !== '--no-sandbox') ?? []
@@ -36,7 +36,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
     PATH: '/usr/bin:/bin',
     LANGUAGE: 'en_GB',
     TICKETCD_BROWSER: '/bin/true',
-    // The fuses forbid `--inspect`, by which Playwright would drive Electron.
+    // The fuses disable `--inspect`, which Playwright normally uses to drive Electron.
     TICKETCD_ELECTRON_FLAGS: ['--remote-debugging-port=0', ...graphics].join(' '),
   }
   const options = { ...ids, env, cwd: home }
@@ -77,7 +77,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
         await openSmallVenue(keys).finally(() => keys.close())
         return { address, terminal }
       },
-      /** Waits for Electron's next start, and signs the admin in at its window. */
+      /** Waits for Electron's next start, and signs in as the admin in its window. */
       async nextDesktop() {
         const address = await vi.waitFor(() => {
           const found = said.match(/ws:\/\/\S+/g)?.[windowsSeen]
@@ -85,12 +85,12 @@ export async function ordinaryUser(home: string, command: string, display: Recor
           return found
         }, patiently)
         windowsSeen += 1
-        // Playwright can wait for ever for a page that it meets in the middle of its first navigation.
+        // Playwright can hang if it attaches to a page during its first navigation.
         await vi.waitFor(async () => {
           const pages = await (await fetch(`http://${new URL(address).host}/json/list`)).json()
           expect(pages).toMatchObject([{ title: expect.stringContaining('Box Office') }])
         }, patiently)
-        // Playwright's defaults would take the downloads away from the application.
+        // With its defaults, Playwright would intercept the application's downloads.
         const browser = await chromium.connectOverCDP(address, {
           noDefaults: true,
           timeout: patiently.timeout,

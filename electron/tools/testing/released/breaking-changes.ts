@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 
-/* Compares two OpenAPI documents as a program that was written against the older one would feel it. */
+/* Compares two OpenAPI documents from the point of view of a client written against the older one. */
 
 interface Schema {
   $ref?: string
@@ -30,7 +30,7 @@ interface Document {
   components: { schemas: Record<string, Schema> }
 }
 
-/** What `now` has removed, narrowed or newly requires, a line each. */
+/** Lists what `now` has removed, narrowed or made required, one line per change. */
 export function breakingChanges(old: Document, now: Document): string[] {
   const paths = resolvedPaths(now)
   const lost = Object.keys(old.components.schemas).filter(name => !now.components.schemas[name])
@@ -79,7 +79,7 @@ const valuesOf = (schema: Schema) => ('const' in schema ? [schema.const] : schem
 
 type Side = 'input' | 'answer'
 
-/** Each old form of an input must still be taken, and each new form of an answer must be one that was promised. */
+/** Every old form of an input must still be accepted, and every new form of a response must match the old schema. */
 function compared(old: Schema, now: Schema, at: string, side: Side): string[] {
   const tries =
     side === 'input'
@@ -109,7 +109,7 @@ function comparedForm(was: Schema, is: Schema, at: string, side: Side): string[]
   ]
 }
 
-/** The keywords by which an input takes less than it did, or means something else. */
+/** The keywords that make an input stricter than before, or change its meaning. */
 const narrowed = (was: Schema, is: Schema): string[] => [
   ...['maximum', 'exclusiveMaximum', 'maxLength', 'maxItems'].filter(
     key => Number(is[key]) < Number(was[key] ?? Infinity),

@@ -3,7 +3,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { firstOf } from '../foyer'
 import type { Season } from './sell-season'
 
-/** Checks that all which `sellSeason` made is found again. @param page an admin's */
+/** Checks that everything created by `sellSeason` is still present. @param page a page with an admin signed in */
 export async function expectSeason(page: TerminalClient, { packageId, orderId, eventId, oldCode }: Season) {
   expect(await page.seasons.subscribers({ packageId })).toMatchObject({
     subscribers: [{ name: 'Cora', orderId, state: 'new' }],

@@ -8,7 +8,7 @@ import { firstOf } from '../foyer'
 import { smallVenue } from '../venue'
 import { guestOf, type KioskTestServer } from './serve-audience'
 
-/** Checks that everybody whom `serveAudience` served finds their things again. @param page an admin's */
+/** Checks that the data of everyone served by `serveAudience` is still present. @param page a page with an admin signed in */
 export async function expectServed(app: App, page: TerminalClient, served: KioskTestServer): Promise<void> {
   await expectCustomers(page, served)
   await expectGuests(app, served)
@@ -41,7 +41,7 @@ async function expectGuests(app: App, { visitor: guest, imported }: KioskTestSer
   expect((await window.purchases({})).orders).toHaveLength(2)
 }
 
-/** The server listens again, the key works, and a repeated call sells nothing new. */
+/** Checks that the server is listening again, the API key works, and a repeated call is idempotent. */
 async function expectProgram(page: TerminalClient, { program }: KioskTestServer) {
   const addresses = async () => (await firstOf(page.venueServer.state())).addresses
   await expect.poll(addresses, { timeout: 10_000 }).toHaveLength(1)

@@ -1,4 +1,4 @@
-/** Sells in a new data folder with this release, and packs the folder for released-folders.long.test.ts. */
+/** Makes sales in a new data folder with this release, and archives the folder for released-folders.long.test.ts. */
 
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -24,7 +24,7 @@ import { openSmallVenue, smallVenue } from '../venue'
 import { type Season, sellSeason } from './sell-season'
 import { type KioskTestServer, serveAudience } from './serve-audience'
 
-/** What the release itself read in its folder. */
+/** The values that the original release read from its folder. */
 export interface Expected {
   atMs: number
   values: Record<string, string>
@@ -79,7 +79,7 @@ async function sellInEveryWay(page: TerminalClient): Promise<void> {
   await page.selling.commit({ ...(await held(8)), vouchers: ['HALF'], payments: [gift, ...cash(12_00)] })
 }
 
-/** Publishes a plan, sells a seat of it, and moves the performance to a second version without that seat. */
+/** Publishes a plan, sells one of its seats, and moves the performance to a second version without that seat. */
 async function sellInOwnHall(page: TerminalClient): Promise<void> {
   const layout = { hallId: 'loft', layoutId: 'usual' }
   const to = { ...layout, editorId: newId() }
@@ -130,7 +130,7 @@ async function sellInOwnHall(page: TerminalClient): Promise<void> {
   await page.moves.move({ operationId: newId(), eventId, plan, choices })
 }
 
-/** Closes one shift with a ticket, a gift card and a drop, and leaves the next one open. */
+/** Closes one shift with a ticket, a gift card and a cash drop, and leaves the next one open. */
 async function sellInShifts(page: TerminalClient): Promise<void> {
   const step = () => ({ operationId: newId() })
   await page.drawers.open({ ...step(), drawer: 1, floatMinor: 100_00 })

@@ -1,4 +1,4 @@
-/** What a released folder has from 0.11.0 on: a package, a note, a donation, a waiting list and imported lists. */
+/** The data in release fixtures from 0.11.0 onwards: a package, a note, a donation, a waiting list and imported lists. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -24,7 +24,7 @@ async function importLists(app: App, lists: readonly (readonly string[])[]): Pro
   await rm(folder, { recursive: true })
 }
 
-/** @param page an admin's, at a till that can take cash, in a venue with the performance `Reading` */
+/** @param page a page with an admin signed in, on a till that can take cash, in a venue with the performance `Reading` */
 export async function sellSeason(app: App, page: TerminalClient, keys: Connection) {
   const [packageId, eventIds, username] = ['winter', datesOf('winter', 2), newId()]
   const [eventId = ''] = eventIds
@@ -34,7 +34,7 @@ export async function sellSeason(app: App, page: TerminalClient, keys: Connectio
   const { sell, requestOf } = await openPackage(page, packageId, eventIds)
   const { orderId } = await sell(requestOf(0), { buyer: username, isOnCard: true })
   await page.orders.setNote({ operationId: newId(), orderId, note: 'Comes by taxi', seen: '' })
-  // The hall is smaller than this party, so no offer changes the wish.
+  // The party is too large for the hall, so the waiting-list entry never receives an offer.
   await page.waiting.enter({ operationId: newId(), eventId, username, count: 20 })
   const goods = [{ kind: 'donation', priceMinor: 5_00 } as const]
   await page.selling.sellGoods({ orderId: newId(), goods, currency: 'EUR', payments: cash(5_00) })

@@ -1,4 +1,4 @@
-/** What a released folder has from 0.10.0 on: people, guests, programs, promoters, mail and imported data. */
+/** The data in release fixtures from 0.10.0 onwards: customers, kiosk users, API clients, promoters, email and imported data. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ import { cash, newSale, standing } from '../terminal'
 import { ticketcdData } from '../ticketcd-data'
 import { smallVenue } from '../venue'
 
-/** What a later release needs in order to go on where this one stopped. Every secret in it opens only its folder. */
+/** The details that a later release needs to continue from this one. The secrets in it are valid only for this fixture. */
 export type KioskTestServer = Awaited<ReturnType<typeof serveAudience>>
 
 const { eventId, floor } = smallVenue
@@ -28,7 +28,7 @@ const address = {
   country: 'PT',
 }
 
-/** A page of the audience in the venue's network. */
+/** A customer's page on the venue's network. */
 export const guestOf = ({ router }: App): TerminalClient['audience'] =>
   createRouterClient(router, { context: openPage(() => {}, { at: 'network', address: '192.0.2.7' }) })
     .audience
@@ -51,7 +51,7 @@ async function sellTo(page: TerminalClient, buyer: string): Promise<string> {
   return sale.orderId
 }
 
-/** A customer with a consent, a household, a double that has bought, and an email that waits for a server. */
+/** Creates a customer with a consent, a household, a duplicate record with a purchase, and an email waiting for a mail server. */
 async function lookAfterCustomer(page: TerminalClient) {
   const { username } = await newCustomer(page, 'Ada')
   const [partner, double] = [await newCustomer(page, 'Ben'), await newCustomer(page, 'Adah')]
@@ -82,7 +82,7 @@ async function eraseCustomer(page: TerminalClient): Promise<string> {
   return username
 }
 
-/** A guest registers, follows the event and reserves, which reaches their own limit. */
+/** A customer registers, subscribes to the event and makes a reservation, which triggers their own low-availability alert. */
 async function reserveAsGuest(app: App) {
   const window = guestOf(app)
   const account = { email: 'vera@example.org', password }
@@ -101,7 +101,7 @@ async function placesLeft(window: TerminalClient['audience']): Promise<number> {
   return 0
 }
 
-/** A program sells at the unattended terminal. */
+/** An API client makes a sale through the unattended terminal. */
 async function sellAsProgram(page: TerminalClient) {
   const { secret } = await makeKey(page, 'sell')
   const callId = newId()
@@ -114,7 +114,7 @@ async function sellAsProgram(page: TerminalClient) {
   return { secret, callId, order, number: String(body.number) }
 }
 
-/** A promoter sells one of the two places of their quota. */
+/** A promoter sells one of the two places in their quota. */
 async function sellAsPromoter(app: App, page: TerminalClient) {
   const [presenter, offer] = ['Northlight', { eventId: 'guest', ticketType: 'front' }]
   const areas = [{ kind: 'general-admission' as const, areaId: 'floor', name: 'Floor', capacity: 10 }]
@@ -158,13 +158,13 @@ async function importShop(app: App) {
   return { email: 'fan1@example.org', password: 'secret-1' }
 }
 
-/** @param page an admin's, at a till of the small venue that can take cash */
+/** @param page a page with an admin signed in, on a till in the small venue that can take cash */
 export const serveAudience = async (app: App, page: TerminalClient) => ({
   customer: await lookAfterCustomer(page),
   erased: await eraseCustomer(page),
   program: await sellAsProgram(page),
   organiser: await sellAsPromoter(app, page),
   imported: await importShop(app),
-  // The packed folders have it under this name.
+  // The archived fixtures use this field name.
   visitor: await reserveAsGuest(app),
 })

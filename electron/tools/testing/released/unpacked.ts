@@ -16,7 +16,7 @@ export async function unpacked(name: string): Promise<string> {
   return dataDir
 }
 
-/** A test that runs beside this one may have drawn the ports that the folder was made with. */
+/** A concurrent test may be using the ports that the folder was created with. */
 async function moveToFreePorts(clusterFile: string): Promise<void> {
   const cluster = JSON.parse(await readFile(clusterFile, 'utf8'))
   for (const node of cluster.nodes) [node.clientPort, node.peerPort] = await drawPorts(2)

@@ -3,7 +3,8 @@ import { build } from 'vite'
 import { dependencies } from '../../../../package.json'
 
 /**
- * Compiles a TypeScript file and its imports into `folder`. Like the application, it still imports the packages that we ship.
+ * Bundles a TypeScript file and its imports into `folder`. As in the application, the packages that we ship stay
+ * external.
  * @returns the path of the script
  */
 export async function bundle(source: string, folder: string): Promise<string> {

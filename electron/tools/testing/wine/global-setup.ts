@@ -11,11 +11,11 @@ import { ensureBuilt } from '../built'
 import { bundle } from './bundle'
 
 export interface WineRuntime {
-  /** The prefix that each test file copies. */
+  /** The Wine prefix that each test file copies. */
   template: string
   /** The contents of the zip. */
   laidOut: string
-  /** The script that imitates Windows' locks. */
+  /** The script that emulates Windows file locks. */
   strictLocks: string
 }
 
@@ -25,7 +25,7 @@ declare module 'vitest' {
   }
 }
 
-/** Prepares Wine and lays out the Windows package, once for all test files. */
+/** Prepares Wine and stages the Windows package, once for all test files. */
 export async function setup({ provide }: TestProject): Promise<(() => Promise<void>) | undefined> {
   const template = await obtainTemplate()
   if (typeof template !== 'string') {

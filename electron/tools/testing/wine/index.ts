@@ -6,7 +6,7 @@ export type { ProgramExit, WineProgram } from './program'
 export { startTill, type WineTill } from './till'
 export { Windows }
 
-/** A group of tests that share a fresh Windows. Without Wine they are skipped, and the title says why. */
+/** A group of tests that share a fresh Windows environment. Without Wine they are skipped, with the reason in the title. */
 export function describeOnWindows(title: string, tests: (windows: Windows) => void): void {
   const wine = inject('wine')
   describe.skipIf('missing' in wine)('missing' in wine ? `${title} (${wine.missing})` : title, () => {

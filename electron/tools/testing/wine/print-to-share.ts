@@ -1,4 +1,4 @@
-/** Runs under Wine. It sends the bytes that it is given in hexadecimal to a queue of this computer, by its share name. */
+/** Runs under Wine. Sends the given hex-encoded bytes to a local print queue, identified by its share name. */
 import { platform } from '../../../platform/os'
 
 const [queue, hex = ''] = process.argv.slice(2)

@@ -5,24 +5,24 @@ import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 export interface ProgramExit {
-  /** Null after a signal. */
+  /** Null if the program was killed by a signal. */
   status: number | null
   stdout: string
   stderr: string
 }
 
 export interface WineProgram {
-  /** What it has written so far, to both streams. */
+  /** The combined stdout and stderr so far. */
   output(): string
   hasEnded(): boolean
   ended: Promise<ProgramExit>
-  /** Presses Ctrl+C, and waits for the end. */
+  /** Presses Ctrl+C and waits for the program to exit. */
   stop(): Promise<ProgramExit>
-  /** Ends it as the Task Manager does. */
+  /** Terminates the program as Task Manager does. */
   kill(): Promise<ProgramExit>
 }
 
-/** Starts a program under Wine. Its output goes to files in `folder`, because Node cannot use Linux's pipes there. */
+/** Starts a program under Wine. Its output goes to files in `folder`, because Node cannot use Linux pipes under Wine. */
 export function startProgram(args: string[], env: NodeJS.ProcessEnv, folder: string): WineProgram {
   const paths = [join(folder, `${randomUUID()}.out`), join(folder, `${randomUUID()}.err`)]
   const files = paths.map(path => openSync(path, 'a'))

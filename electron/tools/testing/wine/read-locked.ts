@@ -1,4 +1,4 @@
-/** Runs under Wine. It reads the file that it is given in every way, and prints each way's error code, or "read". */
+/** Runs under Wine. Reads the given file by every available method, and prints each method's error code, or "read". */
 import { execFile } from 'node:child_process'
 import fs, { cpSync, createReadStream, readFileSync } from 'node:fs'
 import { copyFile, cp, open, readFile } from 'node:fs/promises'

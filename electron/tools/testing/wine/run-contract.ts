@@ -1,4 +1,4 @@
-/** Runs under Wine. It prints what each case of the platform's contract found, and what the checks of the computer say. */
+/** Runs under Wine. Prints the result of each platform contract case, and of the computer checks. */
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,7 @@
 /**
- * Loaded into every Node process under Wine. Windows refuses to read bytes that are locked through another handle, and Node
- * reports that as EBUSY. Wine takes a Linux lock for each such lock, but lets others read, so this script refuses in its place.
+ * Loaded into every Node process under Wine. Windows refuses to read bytes that are locked through another handle, which
+ * Node reports as EBUSY. Wine maps each such lock to a Linux lock but still allows reads, so this script enforces the
+ * lock instead.
  */
 import { ChildProcess } from 'node:child_process'
 import fs from 'node:fs'
@@ -35,7 +36,10 @@ function refuseLocked(file: File, [start, end] = wholeFile): void {
       throw Object.assign(new Error('EBUSY: resource busy or locked, read'), { code: 'EBUSY' })
 }
 
-/** The bytes that the arguments of `read` or `readv` ask for. Without a position, the reader is going through the whole file. */
+/**
+ * The byte range requested by the arguments of `read` or `readv`. Without a position, assume that the whole file is being
+ * read.
+ */
 function rangeOf([target, second, length, position]: unknown[]): LockRange {
   const options = (ArrayBuffer.isView(target) ? second : target) as fs.ReadSyncOptions | undefined
   const start = Number((Array.isArray(target) ? second : (position ?? options?.position)) ?? -1)
@@ -107,7 +111,7 @@ fs.cpSync = (source, destination, options) =>
     },
   })
 
-// A child that gets an environment of its own must load this script too.
+// A child process with its own environment must load this script too.
 const preload = `NODE_OPTIONS=${process.env.NODE_OPTIONS}`
 intercept(ChildProcess.prototype, 'spawn', (spawn, [options]) => {
   const { envPairs } = options as unknown as { envPairs: string[] }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { patiently } from '../packages/user'
 import { describeOnWindows } from '.'
 
-describeOnWindows('the imitation of Windows’ locks', windows => {
+describeOnWindows('the emulation of Windows file locks', windows => {
   it('refuses every read and copy of the byte that etcd has locked, and only while etcd runs', async () => {
     const anyPort = 'http://127.0.0.1:0'
     const urls = ['listen-peer', 'listen-client', 'advertise-client'].map(flag => `--${flag}-urls=${anyPort}`)

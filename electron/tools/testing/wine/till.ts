@@ -26,8 +26,8 @@ export interface WineTill extends WineProgram {
 }
 
 /**
- * Starts a headless till with one node, and waits until it answers.
- * @param dataDir a path of Windows
+ * Starts a headless till with one node, and waits until it responds.
+ * @param dataDir a Windows path
  * @param command the package's command, with any further flags
  */
 export async function startTill(

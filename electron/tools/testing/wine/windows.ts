@@ -11,13 +11,13 @@ import { type ProgramExit, type WineProgram, startProgram } from './program'
 
 type Environment = Record<string, string>
 
-/** A Wine prefix with the unpacked zip in it. Node's programs always run there with Windows' strict locks. */
+/** A Wine prefix containing the unpacked zip. Node programs always run in it with strict Windows file locking. */
 export class Windows {
   readonly prefix = join(tmpdir(), `box-office-wine-${randomUUID()}`)
   /** The unpacked zip. Its files are hard links, so replace a file instead of writing to it. */
   readonly packageFolder = `C:\\${programName}`
   readonly userFolder = `C:\\users\\${userInfo().username}`
-  /** Added to the environment of each program that starts from now on, such as `CUPS_SERVER`. */
+  /** Variables, such as `CUPS_SERVER`, to add to the environment of every program started from now on. */
   readonly env: Environment = {}
   private readonly started: WineProgram[] = []
 
@@ -31,7 +31,7 @@ export class Windows {
     await this.switchOn()
   }
 
-  /** Where Linux finds a path of drive C, or of a drive that the test has linked into `dosdevices`. */
+  /** The Linux path for a path on drive C, or on a drive that the test has linked into `dosdevices`. */
   path(windowsPath: string): string {
     const [drive = '', ...parts] = windowsPath.split('\\')
     return join(this.prefix, /^c:$/i.test(drive) ? 'drive_c' : `dosdevices/${drive.toLowerCase()}`, ...parts)
@@ -48,7 +48,7 @@ export class Windows {
     return this.start(commandLine, env).ended
   }
 
-  /** The command line of the package's Node. */
+  /** The command line for the packaged Node. */
   node(...args: string[]): string[] {
     return [win32.join(this.packageFolder, 'runtime', 'node.exe'), ...args]
   }
@@ -58,13 +58,16 @@ export class Windows {
     return this.node(win32.join(this.packageFolder, 'out', 'main', 'command.js'), ...args)
   }
 
-  /** Compiles a TypeScript file of the project. @returns the command line that runs it with the package's Node and libraries */
+  /**
+   * Compiles one of the project's TypeScript files. @returns the command line that runs it with the packaged Node and
+   * libraries
+   */
   async script(source: string, ...args: string[]): Promise<string[]> {
     const folder = win32.join(this.packageFolder, 'scripts')
     return this.node(win32.join(folder, basename(await bundle(source, this.path(folder)))), ...args)
   }
 
-  /** @param pid the id that Windows has for the process */
+  /** @param pid the Windows process id */
   async inspect(pid: number): Promise<{ program: string; hasConsole: boolean }> {
     const file = `C:\\output\\${randomUUID()}.json`
     const script = await this.script(join(import.meta.dirname, 'inspect-process.ts'), String(pid), file)
@@ -73,14 +76,14 @@ export class Windows {
     return JSON.parse(await readFile(this.path(file), 'utf8'))
   }
 
-  /** Tells every window that the user is signing out, as Windows does, and then ends the programs that remain. */
+  /** Notifies every window that the user is signing out, as Windows does, and then terminates the remaining programs. */
   async endSession(): Promise<void> {
     await this.run(['wineboot', '--end-session', '--force', '--kill', '--shutdown'])
     await this.cutPower()
     await this.switchOn()
   }
 
-  /** Ends every program at once, and leaves the computer ready for the next one. */
+  /** Kills every program immediately, and leaves the computer ready to start new ones. */
   async restart(): Promise<void> {
     await this.cutPower()
     await this.switchOn()
@@ -91,7 +94,7 @@ export class Windows {
     await rm(this.prefix, { recursive: true, force: true })
   }
 
-  /** Wine's server would otherwise end after each program, and take seconds to start again. It waits a minute instead. */
+  /** Keeps Wine's server alive for a minute. It would otherwise exit after each program and take seconds to restart. */
   private async switchOn(): Promise<void> {
     await this.server('--persistent=60')
   }
@@ -106,7 +109,7 @@ export class Windows {
     await once(spawn('wineserver', [flag], { env: this.environment(), stdio: 'ignore' }), 'exit')
   }
 
-  /** Nothing of the test's own environment gets in, such as its etcd or its display. */
+  /** Inherits nothing from the test's own environment, such as its etcd or its display. */
   private environment(): NodeJS.ProcessEnv {
     return {
       PATH: process.env.PATH,
@@ -114,7 +117,7 @@ export class Windows {
       LC_ALL: 'C.UTF-8',
       WINEPREFIX: this.prefix,
       WINEDEBUG: '-all',
-      // Wine's own PowerShell is switched off, and a test may replace its netsh.
+      // Disable Wine's own PowerShell, and allow a test to replace netsh.
       WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe,powershell.exe=;netsh.exe=n,b',
       NODE_OPTIONS: '--require C:/strict-locks.mjs',
       TICKETCD_SERVE_AT: '127.0.0.1',
@@ -123,7 +126,7 @@ export class Windows {
   }
 }
 
-/** Copies a folder, with hard links for the files that never change. A link to another file system fails, and is copied. */
+/** Copies a folder, hard-linking the files that never change. Falls back to copying when a link would cross file systems. */
 export function copyCheaply(from: string, to: string, isConstant: (path: string) => boolean): Promise<void> {
   const needsCopy = async (source: string, target: string) =>
     !(isConstant(source) && (await lstat(source)).isFile()) ||

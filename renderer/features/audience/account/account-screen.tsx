@@ -11,7 +11,7 @@ import { OwnData, Profile } from './profile'
 
 const parts = ['purchases', 'favourites', 'notifications', 'profile', 'data'] as const
 
-/** The pages of a customer who is signed in. */
+/** The account pages for a signed-in customer. */
 export function AccountScreen({ customer }: { customer: CustomerProfile }) {
   const [part, setPart] = useState<(typeof parts)[number]>('purchases')
   const unread = useLists(state => state.messages.filter(message => !message.read).length)

@@ -15,7 +15,7 @@ function confirmed() {
   return readLists()
 }
 
-/** Takes a mailed code, which confirms an address or sets its password. */
+/** Asks for an emailed code, which confirms an address or sets the account's password. */
 export function CodeScreen({ view }: { view: CodeView }) {
   const { purpose, email, name } = view
   const setsPassword = purpose === 'password'

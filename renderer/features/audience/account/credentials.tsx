@@ -7,7 +7,7 @@ import { text } from '../words'
 import { emailField, emailProblem, newPasswordField, newPasswordProblem, passwordField } from './fields'
 import { askForCode, confirmOwnAddress } from './steps'
 
-/** Stands above an account until its address is confirmed. */
+/** Shown above the account pages until the email address is confirmed. */
 export function Unconfirmed({ customer }: { customer: CustomerProfile }) {
   const say = text.mailedCode
   return (
@@ -39,7 +39,7 @@ export function ChangePassword() {
   )
 }
 
-/** The old address stays until the new one's code is typed. */
+/** The old address remains in use until the code sent to the new one is entered. */
 export function ChangeAddress({ customer }: { customer: CustomerProfile }) {
   const say = text.credentials
   const form = useForm({

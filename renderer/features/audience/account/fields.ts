@@ -3,7 +3,7 @@ import { text } from '../words'
 
 const shortestPassword = 8
 
-/** Not of the type `email`, in which a browser respells a domain with an umlaut while it is typed. */
+/** Avoid the `email` input type, because browsers rewrite a domain containing an umlaut as it is typed. */
 export const emailField = {
   inputMode: 'email',
   autoComplete: 'email',

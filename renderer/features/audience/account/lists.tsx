@@ -18,7 +18,10 @@ import { boxOffice } from '../state/visit'
 import { troubleOf } from '../troubles'
 import { momentOf, named, text } from '../words'
 
-/** The account's orders, and those reserved in this browser without it. Without a connection, the tickets stay for the door. */
+/**
+ * The account's orders, plus reservations made in this browser while signed out. Tickets stay visible offline, so that
+ * they can be shown at the door.
+ */
 export function Purchases() {
   const status = useConnection(state => state.status)
   const news = useLists(state => state.messages[0]?.id)
@@ -41,7 +44,7 @@ export function Purchases() {
   )
 }
 
-/** The favourites that are still to come. */
+/** The customer's upcoming favourites. */
 export function Favourites() {
   const events = useEvents(state => state.events)
   const coming = useLists(state => state.favourites).flatMap(eventId => events?.get(eventId) ?? [])
@@ -51,7 +54,7 @@ export function Favourites() {
 
 const listLook = classes(cardLook, 'grid gap-3 p-4')
 
-/** What the customer was told, and what they have asked to be told. */
+/** The customer's notifications and subscriptions. */
 export const Notifications = () => (
   <Columns>
     <Messages />

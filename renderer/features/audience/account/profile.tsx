@@ -70,7 +70,7 @@ export function Profile({ customer }: { customer: CustomerProfile }) {
   )
 }
 
-/** A customer's rights over their data: to have it, and to have it erased. */
+/** Lets a customer exercise their rights to get a copy of their data and to have it erased. */
 export const OwnData = () => (
   <Columns>
     <Export />
@@ -78,7 +78,10 @@ export const OwnData = () => (
   </Columns>
 )
 
-/** A file is of no use in the foyer, and would stay behind. There the guest is sent to the counter for a copy. */
+/**
+ * A download is useless on the foyer kiosk and would be left on it, so the kiosk directs the customer to the counter for
+ * a copy.
+ */
 function Export() {
   const isOwnScreen = useWelcome().at === 'network'
   const say = text.data
@@ -103,7 +106,7 @@ function Erase() {
     async send(draft) {
       await boxOffice.erase(draft)
       leave()
-      // As after any touch, the screen clears itself again.
+      // Restart the idle timer, so that the screen resets as it does after any touch.
       useVisit.setState({ notice: () => text.data.erased, touchedAt: performance.now() })
     },
   })

@@ -1,4 +1,4 @@
-/* The ways between signing in, a mailed code, and the page that the guest came from. */
+/* Navigation between sign-in, the emailed code screen and the page that the customer came from. */
 
 import type { CustomerProfile } from '#shared/audience/contract'
 import { knownLanguage } from '#shared/base/language'
@@ -15,7 +15,7 @@ function eventBehind(): string | undefined {
   return 'eventId' in view ? view.eventId : basket?.lines.at(-1)?.eventId
 }
 
-/** To the event that the guest came from or has in the basket, or else to their account. */
+/** Returns to the event that the customer came from or has in their basket, or otherwise to their account. */
 export function goBack(): void {
   const eventId = eventBehind()
   useVisit.setState({ chosenPassword: undefined })
@@ -23,7 +23,7 @@ export function goBack(): void {
   else if (useVisit.getState().view.is === 'code') go({ is: 'account' })
 }
 
-/** Goes on in the customer's language. */
+/** Continues in the customer's language. */
 export function greet({ language }: CustomerProfile): void {
   const own = knownLanguage(language)
   if (own) void showIn(own)
@@ -37,7 +37,10 @@ export const sendCode = ({ purpose, email }: CodePrompt, password?: string) =>
     ? boxOffice.sendAddressCode({ email, password })
     : boxOffice.sendPasswordCode({ email, language: useWindow.getState().language })
 
-/** Has a code sent, and shows its field. That also opens when it is too soon for another, because the last one counts. */
+/**
+ * Requests a code and shows the field for it. The field also opens if it is too soon to send another code, because the
+ * previous one is still valid.
+ */
 export async function askForCode(asked: CodePrompt, password?: string): Promise<void> {
   const { guests } = useWindow.getState()
   const pause = await sendCode(asked, password).then(

@@ -16,18 +16,18 @@ import { momentOf, money, named, text } from '../words'
 import { repriced, without } from './requests'
 
 interface WithBasketProps {
-  /** Stands above the basket, and keeps the panel open while the basket is empty. */
+  /** Rendered above the basket. Keeps the panel open even when the basket is empty. */
   top?: ReactNode
-  /** The ticket types of the event on the screen. Its tickets can change their price in the basket. */
+  /** The ticket types of the event on screen. Its tickets can be switched to another price in the basket. */
   types?: readonly TicketType[]
-  /** What the guest should know before they pay. */
+  /** A warning to show the customer before they pay. */
   warning?: string | false
-  /** The screen needs a telephone's whole height, so the tickets fold away. */
+  /** The screen needs the full height of a phone, so the ticket list collapses. */
   needsRoom?: boolean
   children: ReactNode
 }
 
-/** A screen with the basket beside it, or below it where the screen is upright. */
+/** A screen with the basket beside it, or below it in portrait orientation. */
 export function WithBasket({ top, types = [], warning, needsRoom = true, children }: WithBasketProps) {
   const basket = useVisit(state => state.basket)
   const [isFolded, setFolded] = useState(needsRoom)
@@ -77,7 +77,7 @@ export function WithBasket({ top, types = [], warning, needsRoom = true, childre
   )
 }
 
-/** The ticket types and the places, each once. */
+/** The ticket types and places, without duplicates. */
 const inShort = (lines: readonly CustomerTicket[]) =>
   [...new Set([...lines.map(line => named(line.ticketName)), ...lines.map(placeOf)])].join('; ')
 
@@ -168,7 +168,7 @@ function Checkout({ basket, children }: { basket: CustomerBasket; children: Reac
   )
 }
 
-/** Says each change of the basket to a screen reader. */
+/** Announces each basket change to screen readers. */
 export function BasketStatus() {
   const basket = useVisit(state => state.basket)
   return (

@@ -17,19 +17,19 @@ const seat = (slot: number, more: Partial<KioskBasketLine> = {}): KioskBasketLin
 })
 const standing = (slot: number) => seat(slot, { eventId: 'club', ticketType: 'floor', placeLabel: 'Floor' })
 
-it('takes the best seats in place of the event’s others, and keeps the tickets of other events', () => {
+it('replaces the event’s seats with the best available, and keeps tickets for other events', () => {
   expect(withBest([standing(1), seat(7), standing(2)], stalls, adult, 2)).toEqual([
     { pick: 'any', eventId: 'club', ticketType: 'floor', priceType: 'adult', count: 2 },
     { pick: 'best', eventId: 'play', ticketType: 'stalls', count: 2, priceTypes: ['adult', 'adult'] },
   ])
 })
 
-it('seats a child beside the others, but never moves a seat that was picked', () => {
+it('seats a child next to the others, but never moves a manually selected seat', () => {
   expect(withMore([seat(1)], stalls, child, false)).toMatchObject([{ priceTypes: ['adult', 'child'] }])
   expect(withMore([seat(1)], stalls, child, true)).toMatchObject([{ slot: 1 }, { priceTypes: ['child'] }])
 })
 
-it('adds and removes the tickets that a price needs together', () => {
+it('adds and removes tickets together when a price requires it', () => {
   expect(withMore([], floor, { ...adult, party: 4 }, false)).toMatchObject([{ count: 4 }])
   expect(withMore([standing(1)], floor, { ...adult, fromCount: 1 }, false)).toMatchObject([{}, { count: 1 }])
   expect(withMore([], floor, { ...adult, fromCount: 6 }, false)).toMatchObject([{ count: 6 }])
@@ -39,7 +39,7 @@ it('adds and removes the tickets that a price needs together', () => {
   expect([without(group, seat(3)).length, without(group.slice(1), seat(3)).length]).toEqual([2, 0])
 })
 
-it('takes, gives back and reprices one seat, and leaves the others alone', () => {
+it('adds, removes and reprices one seat without affecting the others', () => {
   expect(toggled([seat(1)], seat(2))).toMatchObject([{ slot: 1 }, { slot: 2 }])
   expect(toggled([seat(1), seat(2)], seat(1))).toMatchObject([{ slot: 2 }])
   expect(without([seat(2)], seat(1))).toMatchObject([{ slot: 2 }])

@@ -1,4 +1,4 @@
-/* Each function takes the basket's tickets, and gives all that the basket is to hold after one touch. */
+/* Each function takes the basket's current tickets, and returns its complete desired contents after one touch. */
 import type { CustomerTicket } from '#shared/audience/contract'
 import type { Price, TicketType } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'
@@ -21,7 +21,7 @@ const isAlike = (a: KioskBasketLine, b: KioskBasketLine) =>
 export const linesAt = (lines: Lines, type: Type, { priceType }: Price): KioskBasketLine[] =>
   lines.filter(line => isOf(type, line) && line.priceType === priceType)
 
-/** The same seats, and as many standing places. */
+/** Requests the same seats and the same number of standing places. */
 function kept(lines: Lines): PlaceSelection[] {
   return lines.flatMap((line): PlaceSelection[] => {
     const { eventId, areaId, slot, ticketType, priceType } = line
@@ -31,7 +31,10 @@ function kept(lines: Lines): PlaceSelection[] {
   })
 }
 
-/** Standing places, or the best seats together. `before` are the prices of seats that are to sit with them. */
+/**
+ * Requests standing places, or the best adjacent seats. `before` lists the price types of other seats to include in the
+ * group.
+ */
 function found(type: Type, priceType: string, count: number, before: string[] = []): PlaceSelection {
   const of = { eventId: type.eventId, ticketType: type.type }
   if (type.sells.by === 'area') return { pick: 'any', ...of, priceType, count }
@@ -39,15 +42,15 @@ function found(type: Type, priceType: string, count: number, before: string[] = 
   return { pick: 'best', ...of, count: priceTypes.length, priceTypes }
 }
 
-/** `count` places in place of all that the basket has for this event. */
+/** Replaces all of this event's tickets in the basket with `count` places. */
 export const withBest = (lines: Lines, type: Type, { priceType }: Price, count: number): PlaceSelection[] => [
   ...kept(lines.filter(line => line.eventId !== type.eventId)),
   found(type, priceType, count),
 ]
 
 /**
- * One more ticket, or as many as the price needs. The seats of this type are chosen again so that all sit together,
- * unless the guest has picked them.
+ * Adds one ticket, or as many as the price requires. Seats of this type are reallocated to keep them together, unless the
+ * customer selected them.
  */
 export function withMore(lines: Lines, type: Type, price: Price, isPicked: boolean): PlaceSelection[] {
   const count = price.party ?? Math.max(1, (price.fromCount ?? 0) - linesAt(lines, type, price).length)
@@ -56,7 +59,7 @@ export function withMore(lines: Lines, type: Type, price: Price, isPicked: boole
   return [...kept(lines.filter(line => !moves(line))), found(type, price.priceType, count, before)]
 }
 
-/** Without this ticket, and without those whose price needs it. */
+/** Removes this ticket, and any tickets whose price depends on it. */
 export function without(lines: Lines, ticket: RequestedSeat | undefined): PlaceSelection[] {
   const line = ticket && lines.find(line => isAt(line, ticket))
   if (!line) return kept(lines)
@@ -67,7 +70,7 @@ export function without(lines: Lines, ticket: RequestedSeat | undefined): PlaceS
   return kept(lines.filter(line => !gone.includes(line)))
 }
 
-/** With this seat if the basket lacks it, and otherwise without. */
+/** Adds this seat to the basket, or removes it if it is already there. */
 export const toggled = (lines: Lines, seat: RequestedSeat): PlaceSelection[] =>
   lines.some(line => isAt(line, seat)) ? without(lines, seat) : [...kept(lines), { pick: 'slot', ...seat }]
 

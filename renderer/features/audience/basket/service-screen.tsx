@@ -19,7 +19,7 @@ import { boxOffice, type KioskServiceState, tellFailure, useVisit } from '../sta
 import { outOfOrder, type KioskError } from '../troubles'
 import { momentOf, money, text } from '../words'
 
-/** Paying, printing, and how it ended. */
+/** Shows the progress and outcome of payment and printing. */
 export function ServiceScreen({ service }: { service: KioskServiceState }) {
   if (service.is === 'working') return <Working />
   const order = 'order' in service ? service.order : undefined

@@ -6,14 +6,14 @@ import { useScans } from '../../../ui/scanner/use-scans'
 import { collect } from '../state/service'
 import { leave, useVisit } from '../state/visit'
 
-/** A scanner reads a code again and again while it is held there. */
+/** A scanner reads a code repeatedly while it is held in front of it. */
 const sameScanMs = 5_000
 
 const codesIn = ({ codes }: ScannerBurst) => readingsOf(codes[0] ?? []).map(({ text }) => text.slice(0, 400))
 
 const isCollectCode = (_field: unknown, scan: ScannerBurst) => codesIn(scan).some(readCollectCode)
 
-/** On every screen of the foyer, a scanned code collects its order without a touch. No field keeps the code. */
+/** On any kiosk screen, scanning a code collects its order without a touch. The code is not left in any field. */
 export function useScanner(): void {
   const last = useRef({ code: '', at: 0 })
   useScans(isCollectCode, scan => {

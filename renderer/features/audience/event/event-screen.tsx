@@ -29,7 +29,7 @@ export function EventScreen({ eventId }: { eventId: string }) {
   )
 }
 
-/** In large letters, a longer name would push the seats off a small screen. */
+/** In the large font, a longer name would push the seats off a small screen. */
 const longName = 40
 
 function Title({ name, facts }: { name: string; facts?: string }) {
@@ -48,7 +48,7 @@ function Title({ name, facts }: { name: string; facts?: string }) {
 
 const parts = ['tickets', 'map', 'list'] as const
 
-/** An event's page: what it is and what it costs, its seats on the map or in a list, and the basket. */
+/** An event's page, with its details and prices, its seats as a plan or a list, and the basket. */
 function Event({ inventory }: { inventory: PlannedInventory }) {
   const sale = useSale(inventory)
   const { name, presenter, description, location, start, end, doors, status } = inventory.event

@@ -7,7 +7,7 @@ import { text } from '../words'
 
 const usualLimits = [5, 10, 20, 50, 100]
 
-/** Makes an event a favourite, and asks for news of it. A guest who is not signed in does that first. */
+/** Adds an event to the customer's favourites and subscribes to its news. A signed-out customer is asked to sign in first. */
 export function Follow({ eventId }: { eventId: string }) {
   const isSignedIn = useVisit(state => state.customer !== undefined)
   const isFavourite = useLists(state => state.favourites.includes(eventId))
@@ -37,7 +37,10 @@ export function Follow({ eventId }: { eventId: string }) {
   )
 }
 
-/** At how many places left a subscriber is told. A limit that is passed already is not offered. */
+/**
+ * Picks the number of remaining places at which a subscriber is notified. Thresholds that have already been passed are
+ * not offered.
+ */
 export function LimitPicker({ eventId, limit }: { eventId: string; limit?: number | undefined }) {
   const left = useEvents(state => state.events?.get(eventId)?.left ?? 0)
   const waits = useLists(state => state.subscriptions.find(subscription => subscription.eventId === eventId)?.waitsForPlaces)

@@ -9,11 +9,11 @@ import type { KioskSale, Stock } from './use-inventory'
 
 interface PricesProps {
   sale: KioskSale
-  /** The guest has picked seats, which then stay where they are. */
+  /** The customer has selected specific seats, which must not be moved. */
   isPicked: boolean
 }
 
-/** Every ticket type with its full prices, and how many of each the guest takes. */
+/** Every ticket type with its full prices, and the quantity selected for each. */
 export function Prices({ sale, isPicked }: PricesProps) {
   const { currency, feeMinor = 0 } = sale.event
   return (

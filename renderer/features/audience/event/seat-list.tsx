@@ -10,17 +10,20 @@ import type { KioskSale } from './use-inventory'
 
 const seatsOf = ({ first, count }: SeatPlanRow) => Array.from({ length: count }, (_, place) => first + place)
 
-/** The row of the guest's first seat, or else the first row with a free one. */
+/** The row of the customer's first seat, or otherwise the first row with an available seat. */
 function firstRow({ plan, board, lines }: KioskSale): number {
   const own = lines[0] && seatAt(plan, lines[0])
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
 }
 
-/** The seats without a picture: a part of the venue, a row, and its free seats from left to right. */
+/**
+ * A list alternative to the seating plan. The customer picks a section and row, and sees its available seats from left to
+ * right.
+ */
 export function SeatList({ sale, onSeat }: SeatsProps) {
   const { plan, board } = sale
   const [chosen, setChosen] = useState(() => firstRow(sale))
-  /** Stays in the list, and keeps the focus, while it is neither free nor in the basket yet. */
+  /** The seat just touched stays in the list and keeps the focus while it is no longer available but not yet in the basket. */
   const [touched, setTouched] = useState<number>()
   const row = plan.rows[chosen] ?? plan.rows[0]
   useBoard(board, () => row && standingOf(board, row.first, row.count))

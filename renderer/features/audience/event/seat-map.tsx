@@ -20,9 +20,9 @@ import type { KioskSale } from './use-inventory'
 /** The hit radius of a touch around a seat's centre, in pitches. */
 const hitReach = 0.7
 
-/** The counter's map, for fingers. A touch takes a seat, or zooms in while seats are too small to hit. */
+/** The counter's seating plan, adapted for touch. A touch selects a seat, or zooms in if the seats are too small to hit. */
 export function SeatMap(props: SeatsProps) {
-  // The canvas has words too.
+  // The canvas also contains translated text.
   const language = useWindow(state => state.language)
   return (
     <div className={classes(cardLook, 'flex min-h-56 grow flex-col overflow-hidden')}>

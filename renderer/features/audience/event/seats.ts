@@ -12,23 +12,23 @@ export interface SeatsProps {
   onSeat(index: number): void
 }
 
-/** Whether a seat is free, or in this guest's basket. */
+/** Whether a seat is available or in this customer's basket. */
 export const isOpen = ({ board }: KioskSale, index: number): boolean =>
   board.looks[index] === look.free || board.looks[index] === look.ours
 
-/** The ticket type that sells a seat, and its usual price. */
+/** The ticket type that sells a seat, and its standard price. */
 export function ticketFor({ plan, soldAs }: KioskSale, index: number) {
   const type = soldAs[plan.zone[index] ?? -1]?.type
   return type && { type, price: priceFor(type) }
 }
 
-/** What is special about a seat, such as a restricted view; empty for most. */
+/** A note about a seat, such as a restricted view. Empty for most seats. */
 export function noteOn({ plan }: KioskSale, index: number): string {
   const kind = catalogue.counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']
   return [kind, named(marksOf(plan, index).viewNote ?? '')].filter(Boolean).join(': ')
 }
 
-/** A second touch on a seat within this time is a slip, and does not give the seat back. */
+/** A second touch on a seat within this time is treated as accidental, and does not deselect it. */
 const doubleTouchMs = 500
 let last = { index: -1, at: 0 }
 

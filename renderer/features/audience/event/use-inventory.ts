@@ -12,7 +12,7 @@ import { withInventoryChange } from '../../../stores/inventory-change'
 import { useNow } from '../../../ui/use-now'
 import { boxOffice, useVisit, useWelcome } from '../state/visit'
 
-/** One event's venue, live; `gone` if the event is not published. */
+/** One event's live inventory, or `gone` if the event is not published. */
 export function useInventory(eventId: string): PlannedInventory | 'gone' | undefined {
   const [inventory, setInventory] = useState<PlannedInventory | 'gone'>()
   useEffect(
@@ -29,7 +29,7 @@ export function useInventory(eventId: string): PlannedInventory | 'gone' | undef
   return inventory
 }
 
-/** A ticket type with its free places, and the colour of its seats if it has any. */
+/** A ticket type with its number of available places, and the colour of its seats if it has any. */
 export interface Stock extends TicketOffer {
   left: number
   colour: number | undefined
@@ -37,7 +37,7 @@ export interface Stock extends TicketOffer {
 
 export type KioskSale = ReturnType<typeof useSale>
 
-/** What a venue has on sale now, and how each seat looks to this guest. */
+/** What is currently on sale for an event, and how each seat appears to this customer. */
 export function useSale(inventory: PlannedInventory) {
   const { event, ticketTypes, areas, plan } = inventory
   const { timeZone } = useWelcome()

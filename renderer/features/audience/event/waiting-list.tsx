@@ -11,7 +11,7 @@ import { momentOf, named, text } from '../words'
 
 const look = classes(cardLook, 'grid max-w-[75ch] gap-3 p-4')
 
-/** On an event's page: the guest's turn, or the way onto the list once the event is sold out. */
+/** On an event's page, shows the customer's waiting-list entry, or lets them join the list once the event is sold out. */
 export function WaitingList({ eventId }: { eventId: string }) {
   const { sendsCodes, rules } = useWelcome()
   const event = useEvents(state => state.events?.get(eventId))
@@ -26,7 +26,7 @@ export function WaitingList({ eventId }: { eventId: string }) {
   )
 }
 
-/** In the account: a card for each list that the guest is on. */
+/** On the account page, shows a card for each waiting list that the customer is on. */
 export function OwnTurns({ onlyOffers }: { onlyOffers?: boolean }) {
   const events = useEvents(state => state.events)
   return useLists(state => state.wishes).map(entry => {
@@ -74,7 +74,7 @@ function Join({ eventId, most }: { eventId: string; most: number }) {
   )
 }
 
-/** Leaving loses the turn for good, so it asks first. */
+/** A customer who leaves the list loses their position permanently, so ask for confirmation first. */
 function Turn({ entry, isAtEvent }: { entry: CustomerWaitingListEntry; isAtEvent?: boolean }) {
   const { eventId, count, position, isOffered, isAccepted, until } = entry
   const [isAsking, setAsking] = useState(false)

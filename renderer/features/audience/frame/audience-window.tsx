@@ -16,7 +16,7 @@ import { Notices } from './notices'
 import { StillThere } from './still-there'
 import { useTouches } from './use-touches'
 
-/** The audience's whole page. It is drawn again in each language, and made anew for each guest. */
+/** The kiosk's root component. It re-renders when the language changes, and remounts for each customer. */
 export function AudienceWindow() {
   const { welcome, guests } = useWindow()
   useTouches()
@@ -43,7 +43,7 @@ function FoyerDevices() {
   return <Keyboard />
 }
 
-/** The screen stays behind a payment, so that a declined card or a wrong digit loses nothing. */
+/** The screen stays mounted during a payment, so that nothing is lost after a declined card or a mistyped digit. */
 function Screen() {
   const service = useVisit(state => state.service)
   const isServed = service !== undefined

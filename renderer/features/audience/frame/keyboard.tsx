@@ -5,14 +5,14 @@ import { text } from '../words'
 
 const signs = ['!?#$%&*+=/\\^', `'"(),:;<>[]~`, 'áàâäçéèêëíîï', 'ñóôöøúüß{}|`']
 
-/** The field that has the focus and wants the keyboard. */
+/** The focused field, if it needs the on-screen keyboard. */
 function useField(): HTMLInputElement | undefined {
   const [field, setField] = useState<HTMLInputElement>()
   useEffect(() => {
     const ending = new AbortController()
     const look = () =>
       setField(document.querySelector<HTMLInputElement>('[data-screen-keys]:focus') ?? undefined)
-    // The keyboard comes and goes when a touch is over: earlier, the screen would move under the finger.
+    // Show or hide the keyboard only after a touch ends, otherwise the layout would shift under the user's finger.
     for (const type of ['click', 'keyup']) window.addEventListener(type, look, ending)
     window.addEventListener('focusin', ({ target }) => target instanceof HTMLHeadingElement && look(), ending)
     return () => ending.abort()
@@ -21,7 +21,7 @@ function useField(): HTMLInputElement | undefined {
   return field
 }
 
-/** Goes on to the form's next field, or sends the form from its last. */
+/** Moves to the form's next field, or submits the form from the last one. */
 function enter(field: HTMLInputElement) {
   const fields = [...(field.form?.querySelectorAll<HTMLElement>('[data-screen-keys]') ?? [])]
   const next = fields[fields.indexOf(field) + 1]
@@ -30,7 +30,7 @@ function enter(field: HTMLInputElement) {
   else field.form?.requestSubmit()
 }
 
-/** A keyboard on the screen, for a foyer that has no other. It leaves the focus in the field. */
+/** An on-screen keyboard for kiosks without a physical one. It does not take the focus from the field. */
 export function Keyboard() {
   const field = useField()
   return field && <Keys key={field.id} field={field} />
@@ -41,7 +41,7 @@ function Keys({ field }: { field: HTMLInputElement }) {
   const [isShifted, setShifted] = useState(false)
   const say = text.keyboard
   const rows = layer === 'signs' ? signs : ['1234567890', ...say.rows]
-  // `execCommand` types at the caret, keeps to the field's length, and fires its input events.
+  // `execCommand` inserts at the caret, respects the field's maximum length, and fires input events.
   const type = (letter: string) => {
     document.execCommand('insertText', false, letter)
     setShifted(false)

@@ -9,7 +9,7 @@ import { text } from '../words'
 const stripLook =
   'flex items-center gap-3 border-warn-line border-b bg-warn-soft px-3 py-2 font-normal sm:px-5 sm:text-tender sm:font-normal'
 
-/** The one message above the screen: that the till cannot be reached, or why the last touch did nothing. */
+/** The single notice above the screen, which reports that the till is unreachable or explains why the last touch failed. */
 export function Notices() {
   const isCutOff = useConnection(state => state.status !== 'connected')
   const notice = useVisit(state => state.notice)

@@ -13,14 +13,14 @@ const after = (change: Partial<IdleStatus>) =>
     ...change,
   })
 
-it('asks before a basket, a sign-in or a form is lost, and clears the programme without a question', () => {
+it('prompts before discarding a basket, sign-in or form, and resets the programme without prompting', () => {
   expect(after({ hasBegun: true, deadlineAt: 100_000 })).toEqual({ of: 'basket', at: 100_000, askAt: 70_000 })
   for (const change of [{ hasBegun: true, deadlineAt: 600_000 }, { view: 'sign-in' as const }])
     expect(after(change)).toEqual({ of: 'visit', at: 180_000, askAt: 150_000 })
   expect(after({})).toEqual({ of: 'visit', at: 180_000 })
 })
 
-it('hides an order on the foyer’s screen after 20 seconds, and leaves 20 more to ask for time', () => {
+it('hides an order on the kiosk after 20 seconds, and allows 20 more to ask for extra time', () => {
   const showsOrder: Partial<IdleStatus>[] = [
     { service: 'reserved' },
     { service: 'at-counter' },
@@ -30,13 +30,13 @@ it('hides an order on the foyer’s screen after 20 seconds, and leaves 20 more 
   expect(after({ service: 'reserved', idleMs: 30_000 })).toEqual({ of: 'visit', at: 30_000, askAt: 15_000 })
 })
 
-it('is ready for the next guest soon after tickets or a slip, but never ends a payment', () => {
+it('resets for the next customer soon after printing tickets or a slip, but never interrupts a payment', () => {
   for (const service of ['printed', 'slip'] as const)
     expect(after({ service })).toEqual({ of: 'visit', at: 15_000 })
   expect(after({ service: 'working', hasBegun: true })).toBeUndefined()
 })
 
-it('leaves a guest’s own telephone alone, until its basket is about to end', () => {
+it('does not time out on a customer’s own phone until the basket is about to expire', () => {
   expect(after({ isShared: false, view: 'collect' })).toBeUndefined()
   expect(after({ isShared: false, hasBegun: true, service: 'reserved' })).toBeUndefined()
   expect(after({ isShared: false, hasBegun: true })).toBeUndefined()

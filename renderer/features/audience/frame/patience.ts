@@ -1,26 +1,26 @@
 import type { KioskView } from '../state/address'
 import type { KioskServiceState } from '../state/visit'
 
-/** How long before the end the guest is asked whether they need more time. */
+/** How long before the timeout the customer is asked whether they need more time. */
 const askBeforeMs = 30_000
-/** Who has their paper walks away, and the next guest is waiting. */
+/** Customers leave once they have their printout, and the next customer is waiting. */
 const afterPaperMs = 15_000
-/** Whoever reads an order's code or number can ask for its tickets, so a shared screen shows them only briefly. */
+/** Anyone who sees an order's code or number can claim its tickets, so a shared screen shows them only briefly. */
 const besideOrderMs = 40_000
 
 export interface IdleStatus {
   isShared: boolean
   idleMs: number
   touchedAt: number | undefined
-  /** When the basket ends, if there is one whose time can be extended. */
+  /** The basket's expiry time, if there is a basket that can be extended. */
   deadlineAt: number | undefined
-  /** A basket or a sign-in. */
+  /** Whether the customer has a basket or is signed in. */
   hasBegun: boolean
   view: KioskView['is']
   service: KioskServiceState['is'] | undefined
 }
 
-/** What ends next by itself, and when. Without `askAt`, nothing is lost by it. All times are of one clock. */
+/** The next timeout and when it occurs. `askAt` is omitted if nothing would be lost. All times use the same clock. */
 export type KioskTimeout = { of: 'visit' | 'basket'; at: number; askAt?: number }
 
 export function nextEnding(status: IdleStatus): KioskTimeout | undefined {
@@ -29,7 +29,7 @@ export function nextEnding(status: IdleStatus): KioskTimeout | undefined {
     deadlineAt === undefined || service
       ? undefined
       : { of: 'basket', at: deadlineAt, askAt: deadlineAt - askBeforeMs }
-  // Nobody waits behind a guest's own telephone.
+  // There is no queue for a customer's own phone, so only the basket expires.
   if (!isShared) return ofBasket
   if (service === 'working' || touchedAt === undefined) return undefined
   if (service === 'printed' || service === 'slip') return { of: 'visit', at: touchedAt + afterPaperMs }

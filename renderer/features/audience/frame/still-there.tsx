@@ -7,11 +7,11 @@ import { boxOffice, isInFoyer, leave, tellFailure, useVisit, useWelcome } from '
 import { text } from '../words'
 import { type KioskTimeout, nextEnding } from './patience'
 
-/** Ends a visit that nobody goes on with. Before anything is lost, it asks, and gives more time. */
+/** Ends an idle visit. Before anything is discarded, it prompts the customer and offers more time. */
 export function StillThere() {
   const { at: place, rules } = useWelcome()
   const { touchedAt, deadlineAt, basket, customer, view, service } = useVisit()
-  /** The basket whose time has been extended as often as the venue allows. */
+  /** The basket that has reached the venue's limit on extensions. */
   const [exhausted, setExhausted] = useState<string>()
   const ending = nextEnding({
     isShared: place === 'foyer',
@@ -101,7 +101,7 @@ function Question({ ending, loses, stay }: TimeoutPromptProps) {
   )
 }
 
-/** A short tone, for a guest who is looking for their card and not at the screen. */
+/** Plays a short tone, in case the customer is looking for their card rather than at the screen. */
 function chime() {
   const audio = new AudioContext()
   const tone = new OscillatorNode(audio, { frequency: 660 })

@@ -1,10 +1,10 @@
 import { useEffect } from 'react'
 import { useVisit } from '../state/visit'
 
-/** Two touches within this time and distance are one that came twice. */
+/** Two touches within this time and distance are treated as an accidental double tap. */
 const double = { withinMs: 500, withinPx: 24 }
 
-/** Notes when the guest was last seen, and drops the second half of a double touch if it would hit something new. */
+/** Records the customer's last activity, and ignores the second half of a double tap if it would hit a different element. */
 export function useTouches(): void {
   useEffect(() => {
     const ending = new AbortController()
@@ -14,7 +14,7 @@ export function useTouches(): void {
       document.elementFromPoint(x, y)?.closest('button, input, select, [role=img]') ?? null
 
     function onClick(event: MouseEvent) {
-      // A key or a screen reader has no place on the screen.
+      // A click from a keyboard or screen reader has no screen position.
       if (event.detail === 0) return
       const { clientX: x, clientY: y, timeStamp: at } = event
       const isDouble =
@@ -27,7 +27,7 @@ export function useTouches(): void {
 
     function onSign({ type }: Event) {
       if (type === 'keydown') last = undefined
-      // The question whether the guest is still there waits for its answer.
+      // While the "still there" prompt is open, only answering it resets the timer.
       if (!document.querySelector('dialog[open]')) useVisit.setState({ touchedAt: performance.now() })
     }
 

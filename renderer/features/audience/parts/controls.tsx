@@ -1,4 +1,4 @@
-/* The window's controls. None is smaller than 50 pixels. */
+/* The kiosk's controls. None is smaller than 50 pixels. */
 import { ChevronDown, type LucideIcon } from 'lucide-react'
 import { type ComponentProps, type ReactNode, useEffect, useId, useRef } from 'react'
 import { classes } from '../../../ui/classes'
@@ -14,7 +14,7 @@ interface KeyProps extends ComponentProps<'button'> {
   kind?: keyof typeof kinds
   icon?: LucideIcon
   isLarge?: boolean
-  /** It does nothing now, but keeps the focus. */
+  /** Disables the control but keeps it focusable. */
   isOff?: boolean
 }
 
@@ -47,7 +47,7 @@ interface ChoiceProps<Value extends string> {
   className?: string
 }
 
-/** One of several, in a row that can be swiped. It is one stop for Tab, and the arrow keys choose. */
+/** A single-choice control in a swipeable row. It is one tab stop, and the arrow keys change the selection. */
 export function Choices<Value extends string>(props: ChoiceProps<Value>) {
   const { label, value, options, onValue, className } = props
   const name = useId()
@@ -79,7 +79,7 @@ export function Choices<Value extends string>(props: ChoiceProps<Value>) {
   )
 }
 
-/** One of many, from the system's own list. */
+/** A native drop-down list, for choosing from many options. */
 export function Picker({ label, value, options, onValue, className }: ChoiceProps<string>) {
   return (
     <div className={classes('relative min-w-0', className)}>
@@ -100,7 +100,7 @@ export function Picker({ label, value, options, onValue, className }: ChoiceProp
   )
 }
 
-/** A screen's heading. It takes the focus, so that a screen reader says where the guest is and Tab goes on from it. */
+/** A screen's heading. It takes the focus, so that screen readers announce the screen and tabbing starts from it. */
 export function Heading({ children, className }: { children: ReactNode; className?: string }) {
   const ref = useRef<HTMLHeadingElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])

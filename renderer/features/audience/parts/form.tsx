@@ -10,10 +10,10 @@ interface InputProps extends ComponentProps<'input'> {
   onValue(value: string): void
 }
 
-/** A line of text. In the foyer the browser remembers nothing of it, and the window's own keyboard types it. */
+/** A single-line text input. On the foyer kiosk, the browser does not save its value and the on-screen keyboard is used. */
 export function Input({ onValue, className, ...rest }: InputProps) {
   const isShared = useWelcome().at === 'foyer'
-  // A browser offers to save what is typed into a field for passwords, so the foyer has a masked text instead.
+  // Browsers offer to save the contents of password fields, so the foyer kiosk uses a masked text field instead.
   const isMasked = isShared && rest.type === 'password'
   return (
     <input
@@ -53,7 +53,7 @@ export function Field(props: InputProps & { label: string; hint?: string; error?
 
 interface KioskFormProps {
   title: string
-  /** The words on its button. */
+  /** The button's label. */
   does: string
   kind?: 'primary' | 'danger'
   form: { submit(event: FormEvent<HTMLFormElement>): void; action?: { state: ActionState } }
@@ -61,7 +61,7 @@ interface KioskFormProps {
   children: ReactNode
 }
 
-/** A card with fields, one button, and what went wrong. */
+/** A card with fields, one button and any error message. */
 export function Form({ title, does, kind = 'primary', form, explain = troubleOf, children }: KioskFormProps) {
   const state = form.action?.state
   return (
@@ -92,6 +92,6 @@ export const Columns = ({ children }: { children: ReactNode }) => (
   </div>
 )
 
-/** Leaves out the fields that have no problem. */
+/** Filters out the fields that have no error. */
 export const problemsIn = (found: Record<string, string | false | undefined>) =>
   Object.fromEntries(Object.entries(found).filter(([, problem]) => problem)) as Record<string, string>

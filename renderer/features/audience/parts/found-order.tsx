@@ -6,9 +6,12 @@ import { useRefresh } from '../state/refresh'
 import { boxOffice } from '../state/visit'
 import { OwnOrder } from './own-order'
 
-/** The order of a code, kept fresh. One that is not found is left out. @param known is shown until the first answer */
+/**
+ * Shows the order for a code and keeps it up to date. Renders nothing if it is not found. @param known is shown until the
+ * first response
+ */
 export function FoundOrder({ code, known }: { code: string; known?: CustomerOrder }) {
-  // The till would take a refused code that is tried again for guessing.
+  // Do not retry a refused code, because the till would treat that as guessing.
   const isRefused = useRef(false)
   async function read() {
     if (isRefused.current) return undefined

@@ -9,7 +9,7 @@ import { momentOf, money, text } from '../words'
 import { cardLook } from './controls'
 import { Performance } from './performance'
 
-/** In a few words, where the order stands. */
+/** A short description of the order's status. */
 function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBack }: CustomerOrder): string {
   const say = text.order
   if (performances.length === 0) return say.states[status]
@@ -23,12 +23,12 @@ function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBa
 
 interface OrderCardProps {
   order: CustomerOrder
-  /** The guest goes on at the counter, which needs the order's number and not its code. */
+  /** The customer will continue at the counter, which needs the order's number rather than its code. */
   isForCounter?: boolean
   children?: ReactNode
 }
 
-/** An order: what has become of it, and its tickets for the door or else the code that collects them. */
+/** Shows an order's status, and either its tickets for the door or its collection code. */
 export function OrderCard({ order, isForCounter = false, children }: OrderCardProps) {
   const { number, code, performances, lines, totalMinor, dueBack, currency } = order
   const { depositMinor = 0, givenBackMinor, otherDateMinor = 0, newGiftMinor = 0 } = order

@@ -9,7 +9,7 @@ import { text } from '../words'
 import { Key } from './controls'
 import { OrderCard } from './order-card'
 
-/** An order, and what its owner can do with it here: collect it, pay for it, have it mailed, or cancel it. */
+/** An order with the actions available to its owner: collect, pay, send by email or cancel. */
 export function OwnOrder({ order: found, canBeMailed }: { order: CustomerOrder; canBeMailed?: boolean }) {
   const { prints, pays } = useWelcome()
   const [cancelled, setCancelled] = useState<CustomerOrder>()

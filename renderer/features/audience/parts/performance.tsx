@@ -10,7 +10,7 @@ import { placeKey, placeOf } from './tickets'
 const joined = (parts: (string | false | undefined)[], by: string) =>
   [...new Set(parts)].filter(Boolean).join(by)
 
-/** One performance of an order: when and where it is, what has happened to it, and its tickets. */
+/** One performance in an order, with its time, location, status and tickets. */
 export function Performance({ order, performance }: { order: CustomerOrder; performance: CustomerPerformance }) {
   const { eventId, name, start, doors, place, state, movedFrom, reason, mayGiveUp } = performance
   const lines = order.lines.filter(line => line.eventId === eventId)
@@ -68,7 +68,7 @@ function Row({ line, currency, isGone }: { line: CustomerTicket; currency: strin
   )
 }
 
-/** One code at a time, so that the door's scanner cannot read its neighbour. */
+/** Shows one code at a time, so that the door scanner cannot read an adjacent one. */
 function DoorTickets({ tickets }: { tickets: CustomerOrder['lines'] }) {
   const [wanted, show] = useState(0)
   const last = tickets.length - 1

@@ -9,7 +9,7 @@ export const placeKey = ({ eventId, areaId, slot }: CustomerTicket) => `${eventI
 export const placeOf = ({ areaName, placeLabel, ticketName }: CustomerTicket): string =>
   seatOf(placeLabel) ? `${named(areaName)} · ${named(placeLabel)}` : named(ticketName)
 
-/** Tickets under the names of their events. */
+/** Tickets grouped by event. */
 export function ByEvent(props: { lines: CustomerTicket[]; children: (line: CustomerTicket) => ReactNode }) {
   const { lines, children } = props
   const firsts = lines.filter(line => lines.find(({ eventId }) => eventId === line.eventId) === line)

@@ -7,7 +7,7 @@ import { useEvents } from '../state/open-window'
 import { go } from '../state/visit'
 import { dayOf, money, named, text, timeOf } from '../words'
 
-/** From this number down, a card says how many places are left. */
+/** A card shows the number of places left once it falls to this threshold. */
 const fewPlaces = 12
 
 /** Events of one type share a colour, as the posters of a series do. The golden angle keeps the hues apart. */

@@ -22,14 +22,14 @@ const at = (now: string) => listedAt(events, Date.parse(now), 'Europe/Berlin')
 const days = (now: string) =>
   byDay(at(now)).map(({ day, events }) => `${day} ${events.map(({ name }) => name)}`)
 
-it('moves on while the page stays open, by the days of the venue', () => {
+it('updates while the page stays open, using the venue’s local dates', () => {
   expect(days('2026-11-20T18:59:00Z')).toEqual(['2026-11-20 fair,play', '2026-11-21 late'])
   expect(days('2026-11-20T19:00:00Z')).toEqual(['2026-11-20 fair', '2026-11-21 late'])
   expect(days('2026-11-21T19:00:00Z')).toEqual(['2026-11-21 fair'])
   expect(days('2026-11-22T19:00:00Z')).toEqual([])
 })
 
-it('finds an event of several days on each of them', () => {
+it('finds a multi-day event on each of its days', () => {
   const on = (day: string) =>
     at('2026-11-20T12:00:00Z').flatMap(listed =>
       passes({ ...noFilter, day }, listed) ? listed.event.name : [],

@@ -2,12 +2,12 @@ import type { KioskEvent } from '#shared/audience/contract'
 import { salesEndMs } from '#shared/events/event'
 import { dayKey } from '../../../ui/dates'
 
-/** What a guest looks for. An empty text allows all; `day` is such as `2026-11-20`. */
+/** A customer's search filter. An empty string matches everything, and `day` has the form `2026-11-20`. */
 export type Filter = Record<'words' | 'type' | 'place' | 'day', string>
 
 export const noFilter: Filter = { words: '', type: '', place: '', day: '' }
 
-/** An event that has not stopped selling. `at` is its start, or now if it runs already. */
+/** An event whose sales have not ended. `at` is its start time, or now if it has already started. */
 export interface ProgrammeItem {
   event: KioskEvent
   at: number
@@ -15,7 +15,7 @@ export interface ProgrammeItem {
   lastDay: string
 }
 
-/** The programme as it stands at `nowMs`, the earliest first. */
+/** The programme as of `nowMs`, earliest first. */
 export function listedAt(events: Iterable<KioskEvent>, nowMs: number, timeZone: string): ProgrammeItem[] {
   return [...events]
     .filter(event => Math.max(salesEndMs(event), Date.parse(event.end ?? event.start)) > nowMs)
@@ -32,7 +32,7 @@ export function listedAt(events: Iterable<KioskEvent>, nowMs: number, timeZone: 
     })
 }
 
-/** Whether an event is of the filter's type, at its place and on its day. The till matches the words. */
+/** Whether an event matches the filter's type, location and day. The till does the text search. */
 export const passes = ({ type, place, day }: Filter, listed: ProgrammeItem): boolean =>
   [listed.event.type, ''].includes(type) &&
   [listed.event.location, ''].includes(place) &&

@@ -4,11 +4,11 @@ import { accountPath, eventPath } from '#shared/audience/links'
 export type KioskView =
   | { is: 'programme' | 'collect' | 'account' }
   | { is: 'event'; eventId: string }
-  /** Signing in, on the way back to an event. */
+  /** Signing in before returning to an event. */
   | { is: 'sign-in'; eventId: string }
   /**
-   * Typing a mailed code. As a view it is in the browser's history, so a phone that reloads comes back to it. `name` was
-   * typed for a new account, and `backTo` is the id of the event that the guest came from.
+   * Entering an emailed code. As a view, it is stored in the browser history and survives a reload on a phone. `name` is
+   * the name entered for a new account, and `backTo` is the id of the event that the customer came from.
    */
   | { is: 'code'; purpose: CodePurpose; email: string; name?: string; backTo?: string | undefined }
 
@@ -17,7 +17,7 @@ export function pathOf(view: KioskView): string {
   return view.is === 'account' ? accountPath : '/'
 }
 
-/** What this entry of the browser's history showed before, or else what its link asks for. */
+/** The view saved in this browser history entry, or otherwise the one that its URL specifies. */
 export function addressedView(): KioskView | undefined {
   if (history.state) return history.state
   const asked = new URLSearchParams(location.search)

@@ -7,12 +7,12 @@ let waiting = 0
 
 export const isChoosing = (): boolean => waiting > 0
 
-/** Resolves when the basket has every wish so far. */
+/** Resolves when all pending basket requests have been applied. */
 export const chosen = (): Promise<void> => last
 
 /**
- * Changes the basket. Wishes are sent one after another, and each is made from the basket that the one before has left,
- * so quick touches add up.
+ * Changes the basket. Requests are sent sequentially, each based on the result of the previous one, so that rapid touches
+ * accumulate.
  */
 export function choose(request: (lines: readonly CustomerTicket[]) => PlaceSelection[]): void {
   const { guests } = useWindow.getState()

@@ -14,19 +14,19 @@ interface CustomerLists {
 
 const empty: CustomerLists = { favourites: [], subscriptions: [], messages: [], wishes: [] }
 
-/** The lists of the customer who is signed in; empty while nobody is. */
+/** The signed-in customer's lists. Empty when no customer is signed in. */
 export const useLists = create<CustomerLists>(() => empty)
 
-/** Counts readings and sign-outs, so that a late answer is dropped. */
+/** Incremented on each read and sign-out, so that stale responses are dropped. */
 let turn = 0
 let readAt = 0
-/** A touch reads the lists again after this time. That also tells the till that the customer is still there. */
+/** After this interval, a touch reloads the lists. This also signals to the till that the customer is still active. */
 const readEveryMs = 10_000
 
 export function followCustomer(): void {
   useRefresh.subscribe(() => {
     const own = turn
-    // The guest has asked for nothing, so a failure waits for the next try.
+    // This is a background refresh, so ignore a failure and wait for the next attempt.
     if (useVisit.getState().customer)
       readNews().then(
         news => own === turn && useLists.setState(news),
@@ -43,7 +43,7 @@ export function followCustomer(): void {
   })
 }
 
-/** The lists that change without the customer. */
+/** Reads the lists that can change without any action by the customer. */
 async function readNews() {
   const [{ messages }, { wishes: entries }] = await Promise.all([
     boxOffice.inbox({}),
@@ -65,11 +65,11 @@ export async function readLists(): Promise<void> {
   } catch (failure) {
     if (own !== turn) return
     if (!(failure instanceof Disconnected)) return tellFailure(failure)
-    // The page says by itself that it is cut off. A notice would stay when it is back.
+    // The page already shows that it is disconnected, and a notice would linger after it reconnects.
     await connected(new AbortController().signal)
     if (own === turn) void readLists()
   }
 }
 
-/** Waits for a change to the lists, and then shows them as they are. */
+/** Waits for a change to complete, then reloads the lists. */
 export const changeLists = (change: Promise<unknown>): Promise<void> => change.then(readLists, tellFailure)

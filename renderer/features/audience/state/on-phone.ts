@@ -1,4 +1,4 @@
-/* What a guest's own browser keeps for all its tabs. The foyer's screen is not theirs, and keeps nothing. */
+/* Values stored in a customer's own browser and shared by all its tabs. The foyer kiosk is shared, so it stores nothing. */
 
 type PhoneStorageKey = 'visit' | 'codes' | 'language'
 

@@ -12,20 +12,20 @@ import { keepRefreshing } from './refresh'
 import { keepScreenOn } from './screen-on'
 import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit } from './visit'
 
-/** The programme by id; undefined until it is known. */
+/** The programme's events by id. Undefined until loaded. */
 export const useEvents = create<{ events?: ReadonlyMap<string, KioskEvent> }>(() => ({}))
 
-/** The welcome has no feed, and a manager may change its rules or devices while the page stays open for days. */
+/** Poll the welcome data, which has no feed. A manager may change the rules or devices while the page stays open for days. */
 const welcomeEveryMs = 30_000
 
-/** Connects, and keeps the stores fed for the life of the page. */
+/** Connects, and keeps the stores up to date for the lifetime of the page. */
 export function openWindow(): void {
   followProgramme()
   followStates(signal => boxOffice.visit(undefined, { signal }), takeVisit)
   followCustomer()
   keepRefreshing()
   keepScreenOn()
-  // In the foyer, a visit ends with its connection.
+  // On the foyer kiosk, losing the connection ends the visit.
   useConnection.subscribe(({ status }) => status !== 'connected' && isInFoyer() && takeVisit({}))
   startAudienceConnection(greet)
   setInterval(() => boxOffice.welcome().then(takeWelcome, () => {}), welcomeEveryMs)

@@ -4,10 +4,10 @@ import { isInFoyer } from './visit'
 
 const refreshEveryMs = 10_000
 
-/** Counts the times at which a phone reads its orders and news again. They have no feed. */
+/** Incremented whenever a phone should reload its orders and notifications, which have no feed. */
 export const useRefresh = create(() => ({ count: 0 }))
 
-/** A page that nobody can see asks for nothing, and catches up when it is shown again. */
+/** A hidden page does not poll, and catches up when it becomes visible again. */
 export function keepRefreshing(): void {
   const refresh = () => {
     if (!isInFoyer() && !document.hidden && useConnection.getState().status === 'connected')

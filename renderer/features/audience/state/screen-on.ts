@@ -5,7 +5,7 @@ export function keepScreenOn(): void {
   let hasAsked = false
   function ask() {
     const isWanted = isInFoyer() && !document.hidden
-    // Where the browser refuses, the system's own power settings apply.
+    // If the browser refuses, the system's power settings apply.
     if (isWanted && !hasAsked) navigator.wakeLock?.request('screen').catch(() => {})
     hasAsked = isWanted
   }

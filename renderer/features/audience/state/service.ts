@@ -21,7 +21,7 @@ import {
 
 type KioskServiceResult = KioskSaleResult | KioskServiceState | undefined
 
-/** Covers the window while money or paper may move, and then says how that ended. A second touch does nothing. */
+/** Covers the whole window during payment or printing, then shows the outcome. A second touch is ignored. */
 async function serve(work: () => Promise<KioskServiceResult>): Promise<void> {
   if (useVisit.getState().service) return
   useVisit.setState({ service: { is: 'working' }, notice: undefined })
@@ -42,7 +42,7 @@ function failed(failure: unknown): KioskServiceState | undefined {
   return undefined
 }
 
-/** Orders the basket, unless a wish that was still on its way has changed what the guest saw. */
+/** Places the order, unless a pending request has changed the basket since the customer saw it. */
 function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<KioskServiceResult>) {
   const seen = useVisit.getState().basket
   return serve(async () => {
@@ -57,7 +57,7 @@ export const buy = () => order(input => boxOffice.buy(input))
 
 const breakAtMostMs = 2 * 60_000
 
-/** A phone whose answer was cut off asks again when it is back. If that fails too, nobody here knows the outcome. */
+/** If a phone loses the response, it retries after reconnecting. If that also fails, the outcome is unknown. */
 async function acrossBreak<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   try {
     return await ask()
@@ -72,19 +72,19 @@ export const reserve = () =>
   order(async input => {
     const { hasSlip, mailedTo, ...reserved } = await acrossBreak(() => boxOffice.reserve(input))
     keepCode(reserved.code)
-    // A reload then shows the reservation, and not the event again.
+    // Update the history, so that a reload shows the reservation rather than the event.
     const view: KioskView = { is: useVisit.getState().customer ? 'account' : 'collect' }
     if (!isInFoyer()) history.pushState(view, '', pathOf(view))
     return { is: hasSlip ? 'slip' : 'reserved', order: reserved, mailedTo }
   })
 
-/** @param codes the readings of one code */
+/** @param codes the possible readings of one code */
 export const collect = (codes: string[]) => serve(() => boxOffice.collect({ codes }))
 
 export const collectByCard = (number: string, cardLastFour: string) =>
   serve(() => boxOffice.collectByCard({ number, cardLastFour }))
 
-/** In the foyer the next guest begins. On their own telephone, a customer stays signed in. */
+/** Resets the foyer kiosk for the next customer. On their own phone, a customer stays signed in. */
 export function finish(): void {
   if (isInFoyer()) {
     leave()

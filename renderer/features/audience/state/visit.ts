@@ -12,31 +12,31 @@ import { loadWords } from '../words'
 import { pathOf, type KioskView } from './address'
 import { recall, remember } from './on-phone'
 
-/** All that this page can ask of its till. */
+/** The till's procedures that are available to this page. */
 export const boxOffice: TerminalClient['audience'] = terminal.audience
 
-/** What covers the whole window, from the touch on "Pay" until the guest is done. */
+/** The state of the full-window overlay, from the touch on "Pay" until the customer has finished. */
 export type KioskServiceState =
   | { is: 'working' | 'lost' }
-  /** `slip`: reserved, and the code is on paper. `reserved`: only the screen has it. */
+  /** `slip`: reserved, with the code printed. `reserved`: the code is only shown on screen. */
   | {
       is: 'printed' | 'at-counter' | 'unknown' | 'slip' | 'reserved'
       order: CustomerOrder
       mailedTo?: string | undefined
     }
 
-/** Everything that the page knows of its guest. The next guest begins with `nobody`. */
+/** All the page's state for the current customer. It is reset to `nobody` for the next one. */
 export interface KioskState extends KioskVisit {
   view: KioskView
   filter: Filter
-  /** When the basket ends, by `performance.now()`. */
+  /** When the basket expires, on the `performance.now()` clock. */
   deadlineAt?: number
-  /** The guest's last touch or key, by the same clock. */
+  /** The time of the customer's last touch or key press, on the same clock. */
   touchedAt?: number
   service?: KioskServiceState | undefined
-  /** What was typed for a new account that needs a code first. It is never stored. */
+  /** The password entered for a new account that is awaiting its code. It is never persisted. */
   chosenPassword?: string | undefined
-  /** A function, so that it follows the language. */
+  /** A function, so that the text follows language changes. */
   notice?: (() => KioskError) | undefined
 }
 
@@ -44,13 +44,16 @@ const nobody: KioskState = { view: { is: 'programme' }, filter: noFilter }
 
 export const useVisit = create<KioskState>(() => nobody)
 
-/** What outlasts a guest. `guests` counts them: each gets new screens, and no answer that was meant for another. */
+/**
+ * State that persists between customers. `guests` counts the customers, so that each gets fresh screens and never sees a
+ * response meant for another.
+ */
 export const useWindow = create<{ welcome?: KioskWelcome; language: Language; guests: number }>(() => ({
   language: 'en',
   guests: 0,
 }))
 
-/** The venue's welcome, as a hook for screens: none is drawn before it has come. */
+/** A hook for the venue's welcome data. No screen is rendered until that data has arrived. */
 export function useWelcome(): KioskWelcome {
   const welcome = useWindow(state => state.welcome)
   if (!welcome) throw new Error('A screen was drawn before the welcome')
@@ -61,7 +64,7 @@ export const isInFoyer = (): boolean => useWindow.getState().welcome?.at === 'fo
 
 export function go(view: KioskView): void {
   useVisit.setState({ view, notice: undefined })
-  // A telephone has a key that goes back, and an address that can be passed on.
+  // A phone has a back button and a shareable URL.
   if (!isInFoyer()) history.pushState(view, '', pathOf(view))
 }
 
@@ -83,7 +86,7 @@ export async function showIn(language: Language, welcome = useWindow.getState().
   useWindow.setState({ language, ...(welcome && { welcome }) })
 }
 
-/** Takes in the venue's name, rules and devices. Until a guest has touched the page, it speaks the usual language. */
+/** Stores the venue's name, rules and devices. The page uses the default language until a customer touches it. */
 export function takeWelcome(welcome: KioskWelcome): Promise<void> {
   // The till has been updated.
   if (welcome.version !== (useWindow.getState().welcome ?? welcome).version) location.reload()
@@ -96,10 +99,10 @@ export function takeWelcome(welcome: KioskWelcome): Promise<void> {
 
 let leaving = 0
 
-/** Until the till has ended a visit, its feed may still tell of the guest who has gone. */
+/** Until the till has ended a visit, its feed may still send updates for the previous customer. */
 export const isLeaving = (): boolean => leaving > 0
 
-/** Ends the visit: frees the basket, signs out, empties every form, and goes back to the usual language. */
+/** Ends the visit: releases the basket, signs out, clears every form and restores the default language. */
 export function leave(): void {
   useVisit.setState(nobody, true)
   useWindow.setState(({ guests }) => ({ guests: guests + 1 }))
@@ -109,7 +112,8 @@ export function leave(): void {
   if (welcome?.at === 'network') history.replaceState(null, '', '/')
   boxOffice
     .leave({})
-    // Without a connection, the foyer's visit has ended already, and a phone gives up its way back.
+    // Without a connection, a kiosk visit has already ended, and a phone discards its saved visit so that it cannot be
+    // resumed.
     .catch(() => isInFoyer() || remember('visit', ''))
     .finally(() => leaving--)
 }

@@ -6,7 +6,7 @@ import { restoreText as text } from '../../../ui/text/later'
 
 const stages = ['choose', 'preview', 'progress', 'result'] as const
 
-/** The page around each stage. Its heading takes the focus, so that no key meant for the last stage presses a button. */
+/** The frame around each stage. Its heading takes the focus, so that a key meant for the previous stage cannot press a button. */
 export function Frame({ stage, children }: { stage: (typeof stages)[number]; children: ReactNode }) {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])

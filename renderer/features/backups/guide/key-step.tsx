@@ -11,7 +11,7 @@ import { Frame } from './frame'
 
 const text = backupsText.stick
 
-/** Asks for the key of a backup from a stick. */
+/** Asks for the key to a backup on a USB drive. */
 export function KeyStep({ folder, name }: { folder: string; name: string }) {
   const [key, setKey] = useState('')
   const open = useAction(async () => setRestoreGuide(await terminal.rescue.decrypt({ folder, name, key })))

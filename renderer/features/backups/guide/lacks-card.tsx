@@ -16,7 +16,7 @@ function outlookOf({ knownFrom, comesBack, lacks, hasMore }: RestorePreview): ke
   return hasMore ? 'clash' : 'all'
 }
 
-/** What the backup lacks, how much of it comes back, and what the other tills can add. */
+/** Shows what the backup is missing, how much of that will be recovered, and what the other tills can add. */
 export function LacksCard(preview: RestorePreview) {
   const { lacks, tills, comesBack } = preview
   const outlook = outlookOf(preview)

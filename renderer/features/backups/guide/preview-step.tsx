@@ -68,7 +68,7 @@ export function PreviewStep(chosen: BackupToPreview) {
   )
 }
 
-/** Without the running venue, nothing promises that a journal has what a newer backup has. */
+/** Warns of a newer backup. While the venue is down, there is no guarantee that a journal covers everything in it. */
 function NewerBackups({ folder, name }: BackupToPreview) {
   const { answer } = useRead(() => terminal.rescue.backups({ folder }))
   const when = useWhen()

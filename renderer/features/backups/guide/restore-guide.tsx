@@ -5,7 +5,10 @@ import { KeyStep } from './key-step'
 import { PreviewStep } from './preview-step'
 import { ProgressStep } from './progress-step'
 
-/** A restore from its choice to its result. It fills the window, since the session and the till may end on the way. */
+/**
+ * Guides a restore from choosing a backup to the result. It fills the window, because the session may end and the till
+ * may restart along the way.
+ */
 export function RestoreGuide({ folder, name, restoreId }: Guide) {
   if (restoreId !== undefined) return <ProgressStep folder={folder} restoreId={restoreId} />
   if (folder !== undefined && name?.endsWith(encryptedSuffix)) return <KeyStep folder={folder} name={name} />

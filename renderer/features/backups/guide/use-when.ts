@@ -2,7 +2,7 @@ import { useTerminal } from '../../../stores/terminal'
 import { dayAndTime } from '../../../ui/dates'
 import { useNow } from '../../../ui/use-now'
 
-/** Words a time in the venue's zone. A new computer has no venue yet, and takes its own. */
+/** Formats a time in the venue's time zone. A new computer has no venue yet, so it uses its own time zone. */
 export function useWhen(): (instant: string) => string {
   const now = useNow(60_000)
   const ofVenue = useTerminal(({ welcome }) => (welcome?.empty ? undefined : welcome?.timeZone))

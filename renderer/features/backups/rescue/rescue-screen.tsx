@@ -16,11 +16,11 @@ const look = () => terminal.rescue.nodes()
 const startAgain = async () => void (await terminal.rescue.startAgain())
 const rebuild = async () => void (await terminal.rescue.rebuild())
 
-/** Shown when this till's own nodes do not start: the recovery options, the most harmless first. */
+/** Shown when this till's own nodes fail to start. Lists the recovery options, safest first. */
 export function RescueScreen({ why }: { why: Message }) {
   const { state, answer } = useRead(look)
   const nodes = answer?.nodes ?? []
-  /** If all nodes are whole, their data is not the cause. */
+  /** If all nodes are intact, their data is not the cause. */
   const isWhole = nodes.every(({ data }) => data === 'whole')
   const best = nodes.find(({ data }) => data !== 'none')
   return (

@@ -10,7 +10,7 @@ import { ordersText, toDecideText as text } from '../../../ui/text/later'
 import { conflictEntry } from './entries'
 import { OrderLink } from './entry-item'
 
-/** What was recovered or given up lately. */
+/** The items recently recovered or written off. */
 export function Decided({
   sales,
   conflicts,

@@ -10,7 +10,7 @@ import { adviceOn, moneyWords } from '../../../ui/text/given-up'
 import { drawerPaperText, ordersText, toDecideText as text } from '../../../ui/text/later'
 import { lostPlaces } from '../../../ui/text/lost-sales'
 
-/** A lost order or a conflict, in words. */
+/** The display text for a lost order or a conflict. */
 export interface RecoveryConflictEntry {
   name: string
   sum?: string | undefined
@@ -21,9 +21,9 @@ export interface RecoveryConflictEntry {
   /** Absent if it can be recovered. */
   why?: string | undefined
   locked: string[]
-  /** How it can still come back. */
+  /** How it can still be recovered. */
   remedy?: string | undefined
-  /** What to do once it is given up. Not before: until then it may come back by itself, with its money. */
+  /** What to do after writing it off. Until then it may still be recovered automatically, along with its payment. */
   afterDone: string
 }
 

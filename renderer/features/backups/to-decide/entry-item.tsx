@@ -20,7 +20,7 @@ interface EntryProps {
   onDone(): Promise<void>
 }
 
-/** One thing to decide. Giving it up cannot be undone, so it asks first, with the focus on the No. */
+/** One unresolved item. Writing it off cannot be undone, so it asks for confirmation with the focus on No. */
 export function EntryItem({ entry, order, onRecover, onDone }: EntryProps) {
   const { name, why, locked, remedy, money = [] } = entry
   const timeZone = useTimeZone()

@@ -17,11 +17,11 @@ import { Decided } from './decided'
 import { conflictEntry, type RecoveryConflictEntry, orderEntry } from './entries'
 import { EntryItem, OrderLink } from './entry-item'
 
-/** A record is decided only once, so a second try needs no id of the first. */
+/** A record can only be resolved once, so a retry does not need to reuse the operation id. */
 const stepOn = ({ terminalId, lostId }: LostOrder) => ({ operationId: newId(), terminalId, lostId })
 const recover = async (order: LostOrder) => void (await terminal.backups.bringBack(stepOn(order)))
 
-/** The sales, steps and other changes that have not come back after a restore. */
+/** The sales, order steps and other changes that were not recovered after a restore. */
 export function ToDecide({
   lostSales,
   conflicts,
@@ -36,11 +36,11 @@ export function ToDecide({
   const all = useAction(async () => {
     for (const order of recoverable)
       await recover(order).catch((failure: unknown) => {
-        // Two of them needed the same balance. The entry that stays says so.
+        // Two orders needed the same balance. The remaining entry explains this.
         if (!isRefusal(failure, 'NOT_BROUGHT_BACK')) throw failure
       })
   })
-  /** Their advice stays in view, since most of it is carried out afterwards. */
+  /** Keep the advice for written-off items visible, since most of it is followed afterwards. */
   const [givenUp, setGivenUp] = useState<(RecoveryConflictEntry & { id: string; order?: LostOrder | undefined })[]>([])
   const item = (id: string, entry: RecoveryConflictEntry, giveUp: () => Promise<unknown>, order?: LostOrder) => (
     <EntryItem

@@ -18,8 +18,8 @@ const healthPath = '/cluster/health'
 const pagesThatTell = [healthPath, '/cluster/maintenance']
 
 /**
- * Shows cluster alerts on every screen, and as system notifications while the window is hidden. They appear at the
- * lower left, away from the cashier's buttons, and disappear by themselves.
+ * Shows cluster alerts on every screen, and as system notifications while the window is hidden. They appear at the lower
+ * left, away from the cashier's buttons, and disappear automatically.
  */
 export function Alerts() {
   const [shown, setShown] = useState<readonly Alert[]>([])
@@ -31,7 +31,7 @@ export function Alerts() {
       alerts.forEach(tellOutside)
       const isNew = new Set(alerts.map(({ about }) => about))
       const { status } = useTerminal.getState()
-      // While selling is stopped, a banner says why.
+      // While selling is stopped, a banner explains why.
       const isStopped =
         useComputers.getState().topology?.stop?.is === 'switch-on' ||
         (status && stoppedPhases.includes(status.phase))

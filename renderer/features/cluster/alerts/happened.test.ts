@@ -18,7 +18,7 @@ const status = (phase: TerminalStatus['phase'], silent: string[] = []): Terminal
   })),
 })
 
-it('tells of a node that fell silent, and that selling goes on', () => {
+it('reports that a node is unreachable and that selling continues', () => {
   expect(happened(status('selling'), status('selling', ['b']))).toEqual([
     { about: 'http://b:1', tone: 'warn', says: 'b is unreachable. You can keep selling.' },
   ])
@@ -27,7 +27,7 @@ it('tells of a node that fell silent, and that selling goes on', () => {
   ])
 })
 
-it('tells that selling stopped, and that it goes on', () => {
+it('reports when selling stops and when it resumes', () => {
   expect(happened(status('electing', ['b']), status('no-quorum', ['b', 'c']))).toMatchObject([
     { tone: 'danger' },
     { says: 'c is unreachable.' },
@@ -38,7 +38,7 @@ it('tells that selling stopped, and that it goes on', () => {
   expect(happened(status('no-quorum'), status('selling'))).toMatchObject([{ tone: 'ok' }])
 })
 
-it('tells once what is found with a node, while its figures change', () => {
+it('reports a node’s finding only once, even if its figures change', () => {
   const slow = (value: number) => {
     const { nodes, ...rest } = status('selling')
     return {
@@ -52,13 +52,13 @@ it('tells once what is found with a node, while its figures change', () => {
   expect(happened(slow(700), slow(800))).toEqual([])
 })
 
-it('says nothing of what was never otherwise', () => {
+it('reports nothing at start-up or when nothing relevant has changed', () => {
   expect(happened(undefined, status('selling', ['b']))).toEqual([])
   expect(happened(status('starting'), status('selling', ['b']))).toEqual([])
   expect(happened(status('selling'), status('electing'))).toEqual([])
 })
 
-it('believes the computers, not one unanswered question to a node', () => {
+it('relies on the computers’ status rather than a single failed request to a node', () => {
   expect(happened(status('selling'), status('electing', ['b']), true)).toEqual([])
   const [well, dead] = [true, false].map(isOn => topologyOf('copy', [leader, { ...copy, isOn }]))
   expect(happenedToComputers(well, dead)).toMatchObject([
@@ -67,7 +67,7 @@ it('believes the computers, not one unanswered question to a node', () => {
   expect(happenedToComputers(dead, well)).toMatchObject([{ says: 'Foyer is back online.' }])
 })
 
-it('tells nothing of nodes that pause while room is made', () => {
+it('does not report nodes that pause while space is reclaimed', () => {
   const pausing = { ...status('selling', ['b']), isMakingRoom: true }
   expect([...happened(status('selling'), pausing), ...happened(pausing, status('selling'))]).toEqual([])
 })

@@ -5,7 +5,7 @@ import { appText } from '../../../ui/text'
 import { holdersOf } from '../../computers/holders'
 import { warningsOf } from './warnings'
 
-/** A message for the person who looks after the venue, shown on any screen. */
+/** A message for the venue's admin, shown on any screen. */
 export interface Alert {
   /** A later alert with the same `about` replaces this one. */
   about: string
@@ -14,8 +14,8 @@ export interface Alert {
 }
 
 /**
- * What changed from one status of the till to the next; nothing while it starts or no status was known.
- * @param isShared the computers are the cluster, so `happenedToComputers` tells who is silent
+ * The alerts for a change between two till statuses. Empty during start-up or if there was no previous status.
+ * @param isShared the venue's computers form the cluster, so `happenedToComputers` reports the unreachable ones
  */
 export function happened(
   before: TerminalStatus | undefined,
@@ -28,7 +28,7 @@ export function happened(
   const alerts: Alert[] = []
   if (!was && is) alerts.push({ about: 'selling', tone: 'danger', says: text.stopped })
   if (was && !is) alerts.push({ about: 'selling', tone: 'ok', says: text.goesOn })
-  // The nodes fall silent a moment before the till says that selling has stopped.
+  // The nodes become unreachable shortly before the till reports that selling has stopped.
   const sells = !is && 2 * after.nodes.filter(node => node.answers).length > after.nodes.length
   const isPlanned = before.isMakingRoom || after.isMakingRoom
   for (const { name, endpoint, answers } of isShared || isPlanned ? [] : after.nodes) {
@@ -43,7 +43,7 @@ export function happened(
   return alerts
 }
 
-/** Which of the other computers with the data fell silent, or came back. */
+/** Alerts for other data-holding computers that became unreachable or came back online. */
 export function happenedToComputers(before: Topology | undefined, after: Topology | undefined): Alert[] {
   const text = appText.alerts
   const known = holdersOf(before)

@@ -9,7 +9,7 @@ export interface Warning {
   says: string
 }
 
-/** Warnings about the nodes that answer, and about clocks that are or may be wrong. */
+/** Warnings about the responding nodes, and about clocks that are or may be wrong. */
 export const warningsOf = ({ nodes, clockDeviations }: TerminalStatus): Warning[] => [
   ...foundAt(nodes).map(({ is, names, says }) => ({ about: `${is} ${names}`, says })),
   ...clockDeviations.map(({ terminalId, aheadMs, isSure }) => ({

@@ -32,7 +32,7 @@ const inks: Record<HealthAnswer['tone'], string> = {
   danger: 'text-danger',
 }
 
-/** One card for each question that an evening depends on, with the answer and its evidence. */
+/** One card for each key question about the cluster's readiness, with the answer and its evidence. */
 export function AnswerCards({ health }: { health: ClusterHealth }) {
   const phase = useTerminal(state => state.status?.phase)
   const nodesAt = useTerminal(state => state.status?.nodesAt?.terminalId)

@@ -30,14 +30,14 @@ const health = (more: Partial<ClusterHealth> = {}): ClusterHealth => ({
 const silent = (name: string) => node(name, { answers: false, findings: [{ is: 'silent' }] })
 
 describe('can we sell?', () => {
-  it('rests on a write that was confirmed', () => {
+  it('is based on a confirmed write', () => {
     expect(canSell(health(), 'selling', now)).toMatchObject({
       value: 'Yes',
       evidence: 'A test write took 4 ms (2 s ago).',
     })
   })
 
-  it('blames a full disk, and not the cluster that still confirms', () => {
+  it('blames a full disk rather than a cluster that is still confirming writes', () => {
     const evidence = 'This computer’s disk is full.'
     expect(canSell(health(), 'disk-full', now)).toMatchObject({ value: 'No', evidence })
     const space = { usedBytes: 1e6, fileBytes: 1e6, quotaBytes: 1e6, endsWithDisk: true, seenMs: 0 }
@@ -51,18 +51,18 @@ describe('can we sell?', () => {
     )
   })
 
-  it('is not known once the last write is older than the next ones should be', () => {
+  it('is unknown once the last write is stale', () => {
     expect(canSell(health(), 'selling', now + 15_000)).toMatchObject({ value: 'Unknown', tone: 'warn' })
   })
 
-  it('is a no for a cluster that takes no writes, however well its nodes are', () => {
+  it('is no if the cluster rejects writes, even when its nodes are healthy', () => {
     for (const phase of ['full', 'refused', 'no-quorum'] as const)
       expect(canSell(health(), phase, now)).toMatchObject({ value: 'No', tone: 'danger' })
   })
 })
 
 describe('is there a spare?', () => {
-  it('counts computers, where the nodes are on several', () => {
+  it('counts computers when the nodes are spread across several', () => {
     expect(whatMayFail(health())).toMatchObject({ value: '1 computer', tone: 'ok' })
     const nodes = ['a', 'b', 'c'].map(name => node(name, { computer: 'here' }))
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 1 } }))).toMatchObject({
@@ -75,12 +75,12 @@ describe('is there a spare?', () => {
     })
   })
 
-  it('is not known of nodes that cannot be asked', () => {
+  it('is unknown if the nodes cannot be queried', () => {
     const nodes = [node('a'), node('b', { endpoint: undefined, answers: false })]
     expect(whatMayFail(health({ nodes, mayFail: { computers: -1, nodes: -1 } })).value).toBe('Unknown')
   })
 
-  it('warns before the last failure that selling would stand', () => {
+  it('warns when one more failure would stop selling', () => {
     const nodes = [node('a'), node('b'), silent('c')]
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 0 } }))).toMatchObject({
       value: 'No spare left',
@@ -94,22 +94,22 @@ it.each([
   [-5e6, 'For years'],
   [1e9, '3 days'],
   [4e9, 'Less than a day'],
-])('tells how long space lasts that fills up by %s bytes a day', (growthPerDayBytes, value) => {
+])('estimates how long space will last at a growth of %s bytes a day', (growthPerDayBytes, value) => {
   const space = { usedBytes: 1e9, quotaBytes: 4e9, seenMs: 7_200_000, growthPerDayBytes }
   expect(howLongSpace(health({ space }))).toMatchObject({ value })
 })
 
-it('tells how many orders fit until it has seen the space fill up', () => {
+it('shows how many more orders fit until the growth rate is known', () => {
   const space = { usedBytes: 1e6, quotaBytes: 4 * 1024 ** 3, seenMs: 0 }
   expect(howLongSpace(health({ space })).evidence).toContain('room for up to 750,000 orders')
 })
 
-it('tells the room that etcd counts: its file, however little of it is in use', () => {
+it('measures space by file size, as etcd does, however little of the file is in use', () => {
   const space = { usedBytes: 1e8, fileBytes: 3.8e9, quotaBytes: 4e9, seenMs: 7_200_000, growthPerDayBytes: 1 }
   expect(howLongSpace(health({ space }))).toMatchObject({ value: '5% free', tone: 'warn' })
 })
 
-it('works out the share, the size and the orders that fit from the same figure', () => {
+it('derives the percentage, size and remaining order capacity from the same figure', () => {
   const space = { usedBytes: 3.9e9, fileBytes: 4.15e9, quotaBytes: 4.3e9, seenMs: 0 }
   expect(howLongSpace(health({ space }))).toMatchObject({
     value: '3% free',
@@ -117,13 +117,13 @@ it('works out the share, the size and the orders that fit from the same figure',
   })
 })
 
-it('names the size of the file on a full store', () => {
+it('shows the file size when the store is full', () => {
   const nodes = [node('a', { findings: [{ is: 'full' }] })]
   const space = { usedBytes: 4.1e9, fileBytes: 4.3e9, quotaBytes: 4.3e9, seenMs: 0 }
   expect(howLongSpace(health({ nodes, space })).evidence).toMatch(/^4\.3\sGB of 4\.3\sGB used\.$/)
 })
 
-it('shows the room of a larger limit while the alarm is still on', () => {
+it('shows the free space under a raised quota while the alarm is still active', () => {
   const nodes = [node('a', { findings: [{ is: 'full' }] })]
   const space = { usedBytes: 2e9, fileBytes: 2e9, quotaBytes: 8e9, seenMs: 0 }
   expect(howLongSpace(health({ nodes, space })).value).toBe('75% free')
@@ -132,19 +132,19 @@ it('shows the room of a larger limit while the alarm is still on', () => {
 it.each([
   [3.9, /^3\smin ago$/],
   [179, /^2\s\S+ ago$/],
-])('rounds an age of %d minutes down, as the page Backups does', (minutes, age) => {
+])('rounds an age of %d minutes down, as the Backups page does', (minutes, age) => {
   expect(agoText(new Date(now - minutes * 60_000).toISOString(), now)).toMatch(age)
 })
 
-describe('what is to be done', () => {
+describe('the to-do list', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 
-  it('is one thing on a full store, which has little space too', () => {
+  it('has a single item for a store that is both full and low on space', () => {
     const nodes = [node('a', { findings: [{ is: 'full' }, { is: 'little-space', value: 1, limit: 0.95 }] })]
     expect(toDo(health({ nodes }), 'full', nothing).map(({ is }) => is)).toEqual(['full'])
   })
 
-  it('is nothing about a node that pauses while room is made', () => {
+  it('ignores a node that pauses while space is reclaimed', () => {
     const nodes = [node('a'), node('b'), silent('c')]
     const task = { task: { task: 'make-room' }, since: '', phase: 'running' } as const
     expect(toDo(health({ nodes }), 'selling', nothing)).toMatchObject([{ is: 'silent' }])
@@ -153,7 +153,7 @@ describe('what is to be done', () => {
     expect(canSell(health({ task }), 'no-quorum', 0).evidence).toContain('Space is being reclaimed')
   })
 
-  it('is to make room in a store that is nearly full, before its pace is known', () => {
+  it('suggests reclaiming space in a nearly full store before its growth rate is known', () => {
     const full = health({ space: { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 } })
     expect(toDo(full, 'selling', nothing)).toMatchObject([
       { says: 'Only 2% of the venue’s storage is free', task: { task: 'make-room' } },
@@ -164,7 +164,7 @@ describe('what is to be done', () => {
     expect(howLongSpace(full).evidence).toMatch(/used\. That leaves room for up to 18,000 orders\.$/)
   })
 
-  it('is not to make room while a node is silent, because that would be refused', () => {
+  it('does not offer to reclaim space while a node is unreachable, because that would be refused', () => {
     const space = { usedBytes: 3.9e9, fileBytes: 3.9e9, quotaBytes: 4e9, seenMs: 0 }
     const found = node('a', { findings: [{ is: 'little-space', value: 0.96, limit: 0.95 }] })
     for (const first of [node('a'), found]) {
@@ -176,7 +176,7 @@ describe('what is to be done', () => {
     }
   })
 
-  it('names the day on which the storage is full half a year ahead, once some days were seen', () => {
+  it('warns half a year before storage will be full, once growth has been observed for a few days', () => {
     const filling = (days: number, seenDays: number, more = {}) => {
       const space = {
         usedBytes: 3e9,
@@ -197,11 +197,11 @@ describe('what is to be done', () => {
     expect(toDo(filling(160, 0.1), 'selling', nothing)).toEqual([])
   })
 
-  it('is nothing while all is well', () => {
+  it('is empty when everything is healthy', () => {
     expect(toDo(health(), 'selling', nothing)).toEqual([])
   })
 
-  it('asks for a stick when no backup has left the building for a week', () => {
+  it('asks for a USB backup when no backup has been taken off site for a week', () => {
     const ago = (days: number) => new Date(Date.parse(health().at) - days * 86_400_000).toISOString()
     const lastBackup = { takenAt: ago(0), bytes: 1, keys: 1, oldestAt: ago(30) }
     const due = (stickAt?: string) =>
@@ -209,7 +209,7 @@ describe('what is to be done', () => {
     expect([due(), due(ago(8)), due(ago(6))]).toEqual([['stick'], ['stick'], []])
   })
 
-  it('is one press where the till runs the nodes itself', () => {
+  it('offers a one-click fix when the till runs the nodes itself', () => {
     const nodes = [node('a'), silent('b'), silent('c')]
     expect(toDo(health({ nodes }), 'no-quorum', nothing)).toMatchObject([
       { says: 'b and c are unreachable', task: { task: 'start', node: 'b' } },
@@ -217,7 +217,7 @@ describe('what is to be done', () => {
     expect(toDo(health({ nodes, runBy: 'others' }), 'no-quorum', nothing)[0]).not.toHaveProperty('task')
   })
 
-  it('is done at the till that runs the nodes, where that invited this one', () => {
+  it('refers the admin to the inviting till when that till runs the nodes', () => {
     const damaged = node('b', { findings: [{ is: 'corrupt' }] })
     for (const nodes of [[silent('a')], [damaged]]) {
       const [first] = toDo(health({ nodes, runBy: 'inviting-till' }), 'selling', nothing)
@@ -227,24 +227,24 @@ describe('what is to be done', () => {
     }
   })
 
-  it('begins with a disk that is nearly full: no node can save without it', () => {
+  it('lists a nearly full disk first, because the nodes need it to save data', () => {
     const nodes = [silent('a'), node('b'), node('c')]
     const [first] = toDo(health({ nodes, diskFreeBytes: 3e6 }), 'selling', nothing)
     expect(first).toMatchObject({ is: 'disk', isUrgent: true })
   })
 
-  it('is to look at the disks when the nodes answer and nothing is confirmed', () => {
+  it('suggests checking the disks when the nodes respond but no writes are confirmed', () => {
     expect(toDo(health(), 'no-quorum', nothing)).toMatchObject([{ is: 'not-saving', isUrgent: true }])
   })
 
-  it('is to make room as soon as a write was refused for want of it, by somebody who may', () => {
+  it('suggests reclaiming space as soon as a write is refused for lack of it, but only offers the task to authorised users', () => {
     expect(toDo(health(), 'full', nothing)).toMatchObject([{ is: 'full', task: { task: 'make-room' } }])
     const [first] = toDo(health({ mayMaintain: false }), 'full', nothing)
     expect(first).not.toHaveProperty('task')
     expect(first?.next).toContain('Ask your cluster administrator')
   })
 
-  it('is to start the tills that may have lost sales, and to decide about those that are missing', () => {
+  it('suggests starting the tills that may have lost sales, and resolving the missing sales', () => {
     const sale = {
       lostId: 'o1',
       orderId: 'o1',

@@ -8,7 +8,7 @@ import { dayAndTime, timeOfDay } from '../../../ui/dates'
 import { duration } from '../../../ui/text'
 import { healthText } from '../../../ui/text/later'
 
-/** A question that an admin has before an evening, with a short answer and its evidence. */
+/** A question that an admin asks before a performance, with a short answer and its evidence. */
 export interface HealthAnswer {
   question: string
   value: string
@@ -23,7 +23,7 @@ const dayMs = 24 * hourMs
 const forYearsDays = 3 * 365
 /** Backups are hourly while a till's own cluster runs, and at least daily otherwise. */
 const oldBackupMs = 26 * hourMs
-/** A till writes every few seconds, so an older write says nothing about the present. */
+/** A till writes every few seconds, so an older write is stale. */
 const oldWriteMs = 10_000
 /** A cashier notices confirmations slower than this. */
 const slowConfirmationMs = 250
@@ -41,7 +41,7 @@ export function canSell(
   if (isMakingRoom(health.task) && (phase === 'no-quorum' || phase === 'electing' || phase === 'full'))
     return { question, value: text.soon, evidence: text.makingRoom, tone: 'warn' }
   if (phase === 'no-quorum') {
-    // This till knows nothing about nodes whose address it lacks.
+    // This till cannot check nodes for which it has no address.
     if (health.nodes.some(({ endpoint }) => endpoint === undefined)) return no(text.notReached)
     return no(answering < needed ? text.noQuorum(answering, voters, needed) : text.unconfirmed)
   }
@@ -91,7 +91,7 @@ export function whatMayFail(health: ClusterHealth, nodesAt?: string): HealthAnsw
   }
 }
 
-/** On how many computers the nodes run, as far as that is known. */
+/** The number of computers that the nodes run on, as far as is known. */
 export const computersOf = ({ nodes }: ClusterHealth): number =>
   new Set(nodes.map(({ computer, name }) => computer ?? name)).size
 
@@ -119,12 +119,12 @@ export function howLongSpace(
   if (usedBytes === undefined)
     return unknown(nodes.some(({ answers }) => answers) ? healthText.notTold : text.silent)
   if (quotaBytes === undefined) return unknown(text.used(usedBytes))
-  // The files count against the limit. Old revisions can fill them, however little of them is in use.
+  // File size counts towards the quota. Old revisions can fill the files even when little of the space is in use.
   const takenBytes = Math.max(usedBytes, fileBytes)
   const used = text.usedOf(takenBytes, quotaBytes)
   const ofFile = usedBytes < 0.9 * fileBytes && text.file(fileBytes, quotaBytes, usedBytes)
   const little = littleLeft(space)
-  // The alarm outlasts a larger limit for a moment.
+  // The alarm stays active briefly after the quota is raised.
   if (little !== undefined && nodes.some(({ findings }) => findings.some(({ is }) => is === 'full')))
     return { question, value: text.none, evidence: ofFile || used, tone: 'danger' }
   const left = Math.max(0, quotaBytes - takenBytes)
@@ -178,7 +178,7 @@ const sentenceStart = (text: string) => text.charAt(0).toUpperCase() + text.slic
 /** `now`, or `12 s ago`. */
 export function agoText(at: string, now: number): string {
   const ms = Math.min(now - Date.parse(at), 365 * dayMs)
-  // An age counts only whole units, as on the page Backups.
+  // Round ages down to whole units, as on the Backups page.
   const unitMs = [dayMs, hourMs].find(unit => ms >= 2 * unit) ?? (ms < minuteMs ? 1 : minuteMs)
   return ms < 1_500 ? healthText.now : healthText.ago(ms - (ms % unitMs))
 }

@@ -14,7 +14,7 @@ import { canBeDone } from '../maintenance/tasks'
 
 const text = healthText.drill
 
-/** The drill with the leader, and how the last drill went. Only the till that runs the nodes can stop one. */
+/** The leader failure drill, and the result of the last one. Only the till that runs the nodes can stop a node. */
 export function DrillCard({ health }: { health: ClusterHealth }) {
   const { nodes, task, mayFail, runBy, mayMaintain } = health
   const { state, busy, run } = useAction(beginClusterTask)
@@ -23,7 +23,7 @@ export function DrillCard({ health }: { health: ClusterHealth }) {
   const drill = task?.task.task === 'drill' ? task : undefined
   const isAlone = nodes.length === 1
   const isSpared = leader !== undefined && mayFail.nodes > 0
-  // While something else has failed, the admin needs the room for what is to do.
+  // Hide this card during a real failure, to leave room for the to-do list.
   const savesNothing = nodes.some(({ findings }) =>
     findings.some(({ is }) => is === 'full' || is === 'corrupt'),
   )
@@ -54,7 +54,7 @@ export function DrillCard({ health }: { health: ClusterHealth }) {
   )
 }
 
-/** In a real venue customers may be waiting, so it takes a second press. */
+/** Needs a second press to confirm, because in a real venue customers may be waiting. */
 function StopButton({ isFree, onStop }: { isFree: boolean; onStop(): void }) {
   const isDemo = useTerminal(state => Boolean(state.welcome?.demoUsers.length))
   const [isAsked, setIsAsked] = useState(false)

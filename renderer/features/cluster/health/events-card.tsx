@@ -50,7 +50,7 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'took-over': 'warn',
 }
 
-/** The events of the cluster and of this till, the newest first, grouped by day. */
+/** Cluster and till events, newest first, grouped by day. */
 export function EventsCard({ events }: { events: readonly ClusterEvent[] }) {
   const [onlyWarnings, setOnlyWarnings] = useState(false)
   const timeZone = useTimeZone()

@@ -1,7 +1,7 @@
 import type { ClusterTask, ClusterFinding } from '#shared/cluster/contract'
 import { findingSentence, findingText } from '../../../ui/text/later'
 
-/** The maintenance task that fixes a finding. A safe task helps at once, and does not disturb selling. */
+/** The maintenance task that fixes a finding. A safe task takes effect immediately and does not disrupt selling. */
 export const remedies: Partial<Record<ClusterFinding['is'], { helps: ClusterTask['task']; isSafe?: true }>> = {
   full: { helps: 'make-room', isSafe: true },
   silent: { helps: 'start', isSafe: true },

@@ -47,7 +47,7 @@ function Health({ health }: { health: ClusterHealth }) {
   const topology = useComputers(state => state.topology)
   const computers = topology && topology.way !== 'others' && <ComputersCard topology={topology} />
   const [isAdvanced, setIsAdvanced] = useState(false)
-  // The picture of the computers says the same in plain words.
+  // The diagram of the computers shows the same information in plain language.
   const nodes = topology?.isShared && !isAdvanced ? [] : health.nodes
   return (
     <>

@@ -9,7 +9,7 @@ import { duration } from '../../../ui/text'
 import { healthText as text } from '../../../ui/text/later'
 import { RaftFigures } from './raft-figures'
 
-/** What etcd advises for a disk: 99 in 100 writes below it (etcd's FAQ, "slow disk"). */
+/** etcd's recommended limit for 99th-percentile disk write latency (etcd FAQ, "slow disk"). */
 const advisedFsyncMs = 10
 
 function stateOf(
@@ -30,7 +30,7 @@ export interface NodeCardProps {
   points: readonly NodePoint[]
   /** Also show the figures for etcd experts. */
   isAdvanced: boolean
-  /** A task has silenced it on purpose. */
+  /** A maintenance task has deliberately paused the node. */
   isPausing?: boolean
 }
 
@@ -40,7 +40,7 @@ export function NodeCard({ node, points, isAdvanced, isPausing = false }: NodeCa
   const { tone, state } = stateOf(node, isPausing)
   const host = endpoint === undefined ? computer : new URL(endpoint).hostname
   const isHere = host === '127.0.0.1' || host === 'localhost'
-  // Such a venue reaches every node at a local port, so neither the address nor its errors tell anything.
+  // Such a venue reaches every node through a local port, so neither the address nor its errors are informative.
   const isShared = useComputers(({ topology }) => topology?.isShared)
   const details = [isShared ? undefined : isHere ? text.thisComputer : host, version && `etcd ${version}`]
   return (

@@ -5,7 +5,7 @@ import { TaskCallout } from '../maintenance/task-callout'
 
 const shownForMs = 30 * 60_000
 
-/** The progress and the result of making room. A failure stands with its problem under "To do now". */
+/** The progress and result of reclaiming space. A failure is shown with its problem under "To do now". */
 export function RoomMade({ task }: Pick<ClusterHealth, 'task'>) {
   const now = useNow(60_000)
   const isShown = task && (isMakingRoom(task) || (task.room && now - Date.parse(task.since) < shownForMs))

@@ -10,7 +10,7 @@ import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
 import { foundAt, remedies } from './findings'
 
-/** Something an admin should see to. */
+/** An issue that needs an admin's attention. */
 export interface ToDo {
   is:
     | ClusterFinding['is']
@@ -41,16 +41,16 @@ export interface ToDo {
 const leastFreeBytes = 1_000_000_000
 const urgent: readonly ClusterFinding['is'][] = ['full', 'silent', 'certificate', 'corrupt']
 
-/** The till then refuses to make room, unless the store is full. */
+/** The till refuses to reclaim space while a node is unreachable, unless the store is full. */
 const isOneSilent = (nodes: ClusterHealth['nodes']) => nodes.some(({ answers }) => answers === false)
 
-/** What is to be done now, the most urgent first; nothing while all is well. */
+/** The current to-do items, most urgent first. Empty when everything is healthy. */
 export function toDo(
   health: ClusterHealth,
   phase: TerminalStatus['phase'] | undefined,
   missing: MissingSales,
 ): ToDo[] {
-  // Making room silences each node in turn, and the page shows how far it is.
+  // Reclaiming space pauses each node in turn, and the page already shows its progress.
   const isInHand = isMakingRoom(health.task)
   return [
     ...atDisk(health, phase),
@@ -71,9 +71,9 @@ function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase']
 }
 
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
-  // The card of the computers knows better why one is silent.
+  // The computers card gives a better explanation of why a node is unreachable.
   const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
-  // A write finds the cluster full before the nodes report it.
+  // A write can fail because the cluster is full before the nodes report it.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })
   const isFull = found.some(({ is }) => is === 'full')
@@ -87,7 +87,7 @@ function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefin
     }))
 }
 
-/** The nodes' own findings come only when the space is nearly gone. */
+/** Gives an early warning, because the nodes only report a finding when space has nearly run out. */
 function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   const lasts = spaceLeft(space)
   const isFound = foundAt(nodes).some(({ is }) => is === 'full' || is === 'little-space')
@@ -105,14 +105,14 @@ function atSpace({ space, nodes, runBy, mayFail }: ClusterHealth): ToDo[] {
   return [{ ...item, next: makeRoom, task: { task: 'make-room' } }]
 }
 
-/** Nodes whose disks hang still answer: only a write shows it. */
+/** A node with a hung disk still responds, so only a write reveals the problem. */
 function atSaving(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
   const { answering, needed } = quorumOf(health.nodes)
   if (phase !== 'no-quorum' || answering < needed) return []
   return [{ is: 'not-saving', ...healthText.notSaving, isUrgent: true }]
 }
 
-/** A place that was sold and looks free is sold twice sooner or later. */
+/** A sold place that appears available will eventually be sold twice. */
 function atSales({ sales, conflicts, tills, toReenter }: MissingSales): ToDo[] {
   const { missing, notCompared } = healthText
   const items: ToDo[] = []
@@ -170,7 +170,7 @@ function atBackups({ lastBackup, nextBackupAt, backupsFail, mayMaintain }: Clust
   return [mayMaintain ? { ...item, next, page: 'backups' } : { ...item, next: healthText.onlyRoot }]
 }
 
-/** Without any stick, the week counts from the oldest backup. */
+/** If there has never been a USB backup, the week is measured from the oldest backup. */
 function atStick({ at, stickAt, lastBackup, mayMaintain }: ClusterHealth): ToDo[] {
   const isDue = Date.parse(at) - Date.parse(stickAt ?? lastBackup?.oldestAt ?? at) > stickDueMs
   return isDue && mayMaintain
@@ -197,7 +197,7 @@ function whatHelps(
     : { next, task: { task: 'make-room' } }
 }
 
-/** Clocks that are wrong, or may be: only a person can set them. */
+/** Clocks that are or may be wrong, which have to be corrected manually. */
 export const clocksToDo = (deviations: TerminalStatus['clockDeviations']): ToDo[] =>
   deviations.map(({ terminalId, aheadMs, isSure }) => {
     const { wrong, wrongNext, differ, differNext } = healthText.clocks

@@ -16,7 +16,7 @@ it.each([
   expect(inComputers(ofNodes, topology, 'UTC').mayFail.value).toBe(value)
 })
 
-it('does not reassure while the only copy is on a silent computer', () => {
+it('still warns while the only copy is on an unreachable computer', () => {
   const topology = topologyOf('one', [{ isOn: false }, onlyTill], {
     stop: { is: 'switch-on', names: ['Office'], needed: 1 },
   })

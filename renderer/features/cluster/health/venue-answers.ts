@@ -7,7 +7,7 @@ import type { HealthAnswer } from './answers'
 
 type HealthAnswers = Record<'sells' | 'mayFail' | 'backup', HealthAnswer>
 
-/** The answers of the nodes, corrected by what is known about the venue's computers. */
+/** Adjusts the node-based answers using the venue's topology. */
 export function inComputers(answers: HealthAnswers, topology: Topology | undefined, timeZone: string): HealthAnswers {
   if (!topology || topology.way === 'others') return answers
   const { sells, mayFail, backup } = answers
@@ -22,7 +22,7 @@ export function inComputers(answers: HealthAnswers, topology: Topology | undefin
             tone: 'danger',
           }
         : sells,
-    // A node that has failed on the only computer is the more urgent news.
+    // A failed node on the only computer is more urgent, so keep that answer.
     mayFail:
       !topology.isShared && !stop && mayFail.tone !== 'neutral'
         ? mayFail

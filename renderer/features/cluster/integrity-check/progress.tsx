@@ -3,7 +3,7 @@ import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
 import { integrityCheckText as text } from '../../../ui/text/later'
 
-/** The progress of the running proof. */
+/** The progress of the running integrity check. */
 export function Progress({
   done,
   total,

@@ -15,7 +15,7 @@ import { Tills } from './tills'
 import { TopicRow } from './topic-row'
 import { verdictOf } from './verdict'
 
-/** A proof's result in plain statements: the verdict, each topic with its figures, and each till's result. */
+/** An integrity check's result in plain language: the verdict, each topic with its figures, and each till's result. */
 export function Result({
   result,
   running,
@@ -24,7 +24,7 @@ export function Result({
   running: IntegrityCheckState['running']
 }) {
   const timeZone = useTimeZone()
-  // The last proof may be older than the restore.
+  // The last integrity check may predate the restore.
   const leftOpen = { skippedZ: [], strayCash: [], ...result.leftOpen, ...useUndecided() }
   const { says, box, ink, Icon } = verdictOf({ ...result, leftOpen })
   const checked = integrityCheckTopics.filter(topic => topic !== 'terminals' || result.terminals)

@@ -5,7 +5,7 @@ import { integrityCheckText as text } from '../../../ui/text/later'
 
 const tones = { same: 'ok', differ: 'danger', silent: 'warn' } as const
 
-/** Whether each running till showed what the cluster had. */
+/** Shows whether each running till's data matched the cluster's. */
 export function Tills({ terminals }: Pick<IntegrityCheckResult, 'terminals'>) {
   if (!terminals)
     return (

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { verdictOf } from './verdict'
 
-it('is not that everything is in order while a till did not say what it shows', () => {
+it('does not give the all-clear if a till has not reported its data', () => {
   const terminals = { same: ['T01'], differ: [], silent: [] as string[] }
   expect(verdictOf({ found: {}, terminals }).says).toBe('No problems found')
   expect(verdictOf({ found: {} }).says).toBe('No problems found in the data, but the tills were not checked')
@@ -14,7 +14,7 @@ it('is not that everything is in order while a till did not say what it shows', 
   )
 })
 
-it('warns while a restore waits for somebody, and only names the gaps that stay for good', () => {
+it('warns while a restore has unresolved conflicts, but only mentions permanent gaps', () => {
   const integrityCheck = { found: {}, terminals: { same: ['T01'], differ: [], silent: [] } }
   const gaps = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 6, to: 6 }], strayCash: [] }
   expect(verdictOf({ ...integrityCheck, leftOpen: { ...gaps, conflicts: 1 } }).ink).toBe('text-warn')

@@ -9,7 +9,7 @@ const looks = {
   danger: { box: 'border-danger-line bg-danger-soft', ink: 'text-danger', Icon: TriangleAlert },
 }
 
-/** A proof's verdict and its style. A till that did not answer gives a warning, since it may be showing anything. */
+/** An integrity check's verdict and its style. A till that did not respond causes a warning, since its data is unverified. */
 export function verdictOf({
   found,
   terminals,
@@ -22,6 +22,6 @@ export function verdictOf({
   if (!terminals) return { says: text.unasked, ...looks.warn }
   const unheard = terminals.silent.length
   if (unheard > 0) return { says: text.unheard(unheard), ...looks.warn }
-  // Nobody can close a gap, and a warning that never ends would hide the next one.
+  // Gaps cannot be fixed, and a permanent warning would mask new ones.
   return { says: status ? text.wellButGaps : text.well, ...looks.ok }
 }

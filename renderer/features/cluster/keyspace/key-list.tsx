@@ -15,7 +15,7 @@ interface KeyListProps {
   onChoose(key: string): void
 }
 
-/** Thousands of rows, of which only those in view are on the page. Arrow keys choose. */
+/** A virtualised list that can hold thousands of rows. The arrow keys move the selection. */
 export function KeyList({ rows, chosen, onChoose }: KeyListProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const { virtual } = useVirtualRows({

@@ -19,7 +19,7 @@ export function KeyspacePage() {
     setAnswer(await terminal.keyspace.query(queryOf(draft))),
   )
   const named = new URLSearchParams(useSearch()).get('key')
-  // Opens with the key that a link names, or else with the previous query.
+  // Start with the key given in the link, or otherwise with the previous query.
   useEffect(() => {
     if (named !== null) askFor({ kind: 'get', key: named })
     const draft = useQueryDraft.getState()

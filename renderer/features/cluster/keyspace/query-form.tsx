@@ -21,7 +21,7 @@ const prefixes =
 
 const keyLabels: Record<QueryKind, string> = { prefix: text.prefix, get: text.key, range: text.from }
 
-/** The query form. It also shows the query as JSON, as the command line takes it. */
+/** The query form. It also shows the query as JSON, in the format that the command line accepts. */
 export function QueryForm({ busy, onAsk }: { busy: boolean; onAsk(draft: QueryDraft): void }) {
   const draft = useQueryDraft()
   const [checked, setChecked] = useState(false)

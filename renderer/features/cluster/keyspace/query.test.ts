@@ -4,7 +4,7 @@ import { type QueryDraft, queryOf, queryProblems } from './query'
 
 const draft: QueryDraft = { kind: 'prefix', key: 'event:', to: '', revision: '', limit: 100 }
 
-describe('a question to the keyspace', () => {
+describe('a keyspace query', () => {
   it.each<[string, Partial<QueryDraft>, unknown]>([
     ['a prefix', {}, { prefix: 'event:', limit: 100 }],
     [
@@ -13,7 +13,7 @@ describe('a question to the keyspace', () => {
       { get: 'event:e1', revision: 42 },
     ],
     ['a range', { kind: 'range', to: 'f' }, { range: ['event:', 'f'], limit: 100 }],
-  ])('is what the contract takes: %s', (_, part, expected) => {
+  ])('is accepted by the contract: %s', (_, part, expected) => {
     const query = queryOf({ ...draft, ...part })
     expect(query).toEqual(expected)
     expect(keyspaceQuery.safeParse(query).success).toBe(true)
@@ -25,7 +25,7 @@ describe('a question to the keyspace', () => {
     ['revision', { revision: '0' }],
     ['revision', { revision: '1.5' }],
     ['revision', { revision: 'new' }],
-  ])('is not asked while %s is wrong', (field, part) => {
+  ])('is not sent while %s is invalid', (field, part) => {
     expect(Object.keys(queryProblems({ ...draft, ...part }))).toEqual([field])
   })
 })

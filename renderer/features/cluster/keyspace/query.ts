@@ -4,7 +4,7 @@ import { adminText } from '../../../ui/text/later'
 
 export type QueryKind = 'prefix' | 'get' | 'range'
 
-/** A keyspace query while it is being typed; `revision` is empty for the newest state. */
+/** A keyspace query being edited. An empty `revision` means the latest state. */
 export interface QueryDraft {
   kind: QueryKind
   key: string
@@ -30,7 +30,7 @@ export function askFor(draft: Partial<QueryDraft>): void {
 
 export type QueryProblems = Partial<Record<'key' | 'to' | 'revision', string>>
 
-/** The query's problems, by field. */
+/** The query's validation errors, by field. */
 export function queryProblems({ kind, key, to, revision }: QueryDraft): QueryProblems {
   const text = adminText.keyspace
   const problems: QueryProblems = {}

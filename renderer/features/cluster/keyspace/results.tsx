@@ -7,7 +7,7 @@ import type { KeyspaceQueryResult, KeyspaceRow } from './query'
 
 const text = adminText.keyspace
 
-/** The keys of an answer, and the value of the one that is chosen. */
+/** The keys in a query result, and the value of the selected key. */
 export function Results({ answer }: { answer: KeyspaceQueryResult }) {
   const [chosen, setChosen] = useState<string>()
   const row = answer.rows.find(({ key }) => key === chosen) ?? answer.rows[0]

@@ -13,7 +13,7 @@ import { adminText } from '../../../ui/text/later'
 
 const text = adminText.unreadable
 
-/** Lists every unreadable value of the cluster, live, each with a way to open its key. */
+/** A live list of the cluster's unreadable values, each with a link to its key. */
 export function UnreadablePage() {
   const { known, values } = useUnreadable()
   const [, navigate] = useLocation()

@@ -13,7 +13,7 @@ import { nodesFor, restsNodes, type TaskName } from './tasks'
 export interface TaskRowProps {
   name: TaskName
   nodes: readonly ClusterNode[]
-  /** Sales that are under way. */
+  /** The number of sales in progress. */
   openBaskets: number
   /** No other task is running. */
   isFree: boolean
@@ -61,7 +61,7 @@ function TaskForm({ name, nodes, onEnd }: Pick<TaskRowProps, 'name' | 'nodes'> &
   const node = fit?.find(each => each.name === chosen) ?? fit?.[0]
   const begin = async (event: FormEvent) => {
     event.preventDefault()
-    // The terminal checks it against the contract.
+    // The terminal validates the task against the contract.
     const task = {
       task: name,
       ...(node && { node: node.name }),

@@ -6,7 +6,7 @@ it.each([
   ['inviting-till', []],
   ['computers', []],
   ['others', ['add-member', 'remove-member']],
-] as const)('offers for nodes run by %s: %j', (runBy, offered) => {
+] as const)('offers the right tasks for nodes run by %s: %j', (runBy, offered) => {
   expect(groups.nodes.filter(task => canBeDone(task, runBy))).toEqual(offered)
   expect(canBeDone('make-room', runBy)).toBe(true)
 })

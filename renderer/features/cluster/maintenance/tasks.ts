@@ -3,14 +3,14 @@ import type { RunBy } from '#shared/cluster/run-by'
 
 export type TaskName = ClusterTask['task']
 
-/** The tasks, the most often used first. */
+/** The tasks, most frequently used first. */
 export const groups: Record<'practice' | 'nodes' | 'advanced', readonly TaskName[]> = {
   practice: ['drill', 'make-room'],
   nodes: ['resize', 'replace', 'stop', 'start', 'add-member', 'remove-member'],
   advanced: ['defragment', 'compact', 'disarm', 'move-leader'],
 }
 
-/** Some tasks apply only to nodes that this application runs, and some only to nodes that others run. */
+/** Some tasks apply only to nodes that this application runs, and some only to externally managed nodes. */
 const needs: Partial<Record<TaskName, RunBy>> = {
   drill: 'this-till',
   resize: 'this-till',
@@ -23,7 +23,7 @@ const needs: Partial<Record<TaskName, RunBy>> = {
 
 export const canBeDone = (task: TaskName, runBy: RunBy): boolean => (needs[task] ?? runBy) === runBy
 
-/** During these tasks, each node in turn stops answering. */
+/** During these tasks, each node in turn stops responding. */
 export const restsNodes: readonly TaskName[] = ['make-room', 'defragment']
 
 const fits: Partial<Record<TaskName, (node: ClusterNode) => boolean>> = {
@@ -38,7 +38,7 @@ const fits: Partial<Record<TaskName, (node: ClusterNode) => boolean>> = {
 /** The nodes that a task applies to, the best choice first; undefined for a task on the whole cluster. */
 export function nodesFor(task: TaskName, nodes: readonly ClusterNode[]): ClusterNode[] | undefined {
   const isFit = fits[task]
-  // A drill that kills a follower is hardly felt; a node that is silent is the one to replace.
+  // A drill that kills a follower has little effect, so prefer the leader. For a replacement, prefer an unreachable node.
   const weight = (node: ClusterNode) =>
     task === 'replace' || task === 'remove-member' ? Number(node.answers) : Number(node.role !== 'leader')
   return isFit && nodes.filter(isFit).sort((a, b) => weight(a) - weight(b))

@@ -10,7 +10,7 @@ import type { Days, BusinessDaySettings } from './days'
 /** The currency and time settings for formatting a page's values. */
 export interface ValueFormatContext extends BusinessDaySettings {
   currency: string
-  /** Days name their year, however near they are. */
+  /** Always include the year, even for nearby dates. */
   withYears?: boolean
 }
 
@@ -18,7 +18,7 @@ const nothing = '–'
 const shares = new Intl.NumberFormat(format.locale, { style: 'percent', maximumFractionDigits: 0 })
 const smallShares = new Intl.NumberFormat(format.locale, { style: 'percent', maximumFractionDigits: 1 })
 
-/** A value as people read it, whatever it is: `€1,284.00`, `56%`, `Fri 20 Nov`. */
+/** Formats a value of any kind for display: `€1,284.00`, `56%`, `Fri 20 Nov`. */
 export function valueText(value: ReportValue, kind: ReportColumnKind, told: ValueFormatContext): string {
   if (value === null) return nothing
   switch (kind) {
@@ -49,9 +49,9 @@ export function wholeMoneyText(minor: number, currency: string): string {
   return withMinus(formatMoney(Math.round(minor / unit) * unit, currency, 'short'))
 }
 
-/** `56%`. Below 1% it has a decimal: a venue of 5,000 that sold 12 is not empty. */
+/** `56%`. Values below 1% get a decimal place, so that 12 seats sold out of 5,000 do not show as 0%. */
 export function shareText(share: number): string {
-  // A venue with places left is never 100% sold.
+  // Never round up to 100% while seats are still available.
   return withMinus(
     (Math.abs(share) < 0.01 ? smallShares : shares).format(share < 1 ? Math.min(share, 0.99) : share),
   )
@@ -61,7 +61,7 @@ export function shareText(share: number): string {
 const halfYearMs = 182 * 86_400_000
 export const isFar = (day: string) => Math.abs(Date.parse(day) - Date.now()) >= halfYearMs
 
-/** `Fri 20 Nov`, and half a year away or more `Fri 20 Nov 2025`. */
+/** `Fri 20 Nov`, or `Fri 20 Nov 2025` if the date is at least six months away. */
 export function dayText(day: string, timeZone = 'UTC', withYear = isFar(day)): string {
   return shortDay(day, timeZone, withYear)
 }
@@ -85,5 +85,5 @@ export function monthsText({ from, until }: Days): string {
   return shortMonths.formatRange(Date.parse(from), Date.parse(until))
 }
 
-/** A minus as wide as a figure, so that columns stay in line. */
+/** Uses a minus sign as wide as a digit, so that columns stay aligned. */
 const withMinus = (text: string) => text.replace('-', '−')

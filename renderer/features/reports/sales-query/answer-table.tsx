@@ -5,7 +5,7 @@ import { adminText } from '../../../ui/text/later'
 
 const text = adminText.salesQuery
 
-/** The rows of an answer as they are: amounts in the currency's smallest unit, instants in UTC. */
+/** A query's raw result rows: amounts in minor units, timestamps in UTC. */
 export function AnswerTable({ answer: { columns, rows, more, revision } }: { answer: QueryAnswer }) {
   const numbered = rows.map((values, at) => ({ at, values }))
   return (

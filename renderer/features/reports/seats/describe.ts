@@ -5,7 +5,7 @@ import { booksText, reportsText } from '../../../ui/text/later'
 import { type ValueFormatContext, valueText } from '../rules/value-text'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
-/** A seat in words: which one, and when and for how much it was sold, or why it was not. */
+/** Describes a seat: its name, and either when and for how much it was sold or why it is unsold. */
 export function describeSale(sales: SeatSales, told: ValueFormatContext, index: number): SeatWords {
   return { title: seatName(sales.plan, index), state: stateOf(sales, told, index) }
 }

@@ -2,10 +2,10 @@ import { isPlain, type SeatDrawing } from '../../../seat-map/scene'
 import { cross, dot, square } from '../../../seat-map/shapes'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
-/** Half of a seat's width, in pitches. Seats of a few pixels leave no gaps: a large venue is one picture. */
+/** Half a seat's width, in pitches. Seats only a few pixels wide have no gaps, so a large hall reads as one solid image. */
 const half = { sold: 0.43, other: 0.37, farOut: 0.5 }
 
-/** Draws sold seats filled, by time of sale. Other seats are outlines, with a mark if reserved or blocked. */
+/** Fills sold seats with a colour for their time of sale. Other seats are outlined, and marked if reserved or blocked. */
 export function salesDrawing({ condition }: Pick<SeatSales, 'condition'>): SeatDrawing {
   return {
     groupCount: held + 1,

@@ -22,7 +22,7 @@ const columns = {
 }
 const text = reportsText.seats
 
-/** Explains the seat colours, with the number of each in the whole venue. */
+/** Explains the seat colours, with the total number of seats in each. */
 export function SalesLegend({ rows }: { rows: readonly ReportRow[] }) {
   return (
     <section aria-label={text.legend}>

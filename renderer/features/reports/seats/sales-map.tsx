@@ -19,9 +19,9 @@ export interface SalesMapProps {
   grid: GridIndex
   drawing: SeatDrawing
   describe: (index: number) => SeatWords
-  /** A seat was clicked, or Enter was pressed on it. */
+  /** Called when the user clicks a seat or presses Enter on it. */
   onOpen?: (index: number) => void
-  /** Tells a screen reader what the keys do. */
+  /** Keyboard instructions for screen readers. */
   keys?: string
 }
 

@@ -9,9 +9,9 @@ const plan = planOf([{ areaId: 'hall', section }], [])
 const told = { currency: 'EUR', timeZone: 'UTC', businessDayStartsAt: '04:00' }
 const soldAt = Date.parse('2001-11-20T18:30:00Z') / 1_000
 
-it('says of each seat when it sold and for how much, or why it did not', () => {
+it('reports when and for how much each seat sold, or why it is unsold', () => {
   const sales = seatSalesOf(plan, [
-    // The floor is on no plan, and the hall has become smaller since slot 9 was sold.
+    // The floor is not on the plan, and the hall has shrunk since slot 9 was sold.
     ['floor', 'sold', '[0]', '[4]', `[${soldAt}]`, '[1500]'],
     ['hall', 'sold', '[9,1]', '[4,0]', `[${soldAt},${soldAt}]`, '[1,4050]'],
     ['hall', 'reserved', '[2]', '[]', '[]', '[]'],

@@ -7,14 +7,14 @@ export const unsold = saleRanges.length
 export const reserved = unsold + 1
 export const held = unsold + 2
 
-/** When and for how much the seats of a venue were sold, by seat index, as the reporting copy says. */
+/** When and for how much each of an event's seats was sold, by seat index, according to the reporting copy. */
 export interface SeatSales {
   plan: SeatPlan
   condition: Uint8Array
   /** Milliseconds since 1970. */
   soldAt: Float64Array
   paidMinor: Float64Array
-  /** What a seat is blocked for. */
+  /** The reason for each blocked seat. */
   heldFor: ReadonlyMap<number, string>
 }
 
@@ -22,7 +22,7 @@ const places = ['areaId', 'standing', 'slots', 'ranges', 'instants', 'amounts'].
   key => columnOf('seats-packed', key).at,
 )
 
-/** Puts what the report `seats-packed` says onto a plan. Places that the plan does not have are left out. */
+/** Maps the rows of the `seats-packed` report onto a plan. Places that are not on the plan are skipped. */
 export function seatSalesOf(plan: SeatPlan, rows: readonly ReportRow[]): SeatSales {
   const condition = new Uint8Array(plan.count).fill(unsold)
   const soldAt = new Float64Array(plan.count)

@@ -10,7 +10,7 @@ const [area, capacity, sold] = ['area', 'capacity', 'sold'].map(key => columnOf(
 ]
 const ranges = saleRanges.map(({ key }) => columnOf('seats', key).at)
 
-/** Parts of a venue without numbered seats: how much of each was sold, and when, as a bar. */
+/** One bar per standing area, showing how much of it was sold and when. */
 export function StandingAreas({ rows }: { rows: readonly ReportRow[] }) {
   return (
     <section aria-label={reportsText.seats.standing}>

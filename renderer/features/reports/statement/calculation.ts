@@ -6,12 +6,12 @@ import { moneyText } from '../rules/value-text'
 
 const text = statementText.sums
 
-/** A `sum` follows from the lines above it. An `aside` is only compared, not added. */
+/** A `sum` is derived from the lines above it. An `aside` is shown for comparison and is not added. */
 type CalculationRow = [name: string, minor: number, look?: 'sum' | 'aside']
 
 const percent = (basisPoints: number) => `${(basisPoints / 100).toLocaleString(language)} %`
 
-/** From what the buyers paid to the net, for a settlement together with its supplements. */
+/** The calculation from gross sales to net, for a settlement and its supplements together. */
 export function stepsToNet(papers: readonly SettlementDraft[]): CalculationRow[] {
   const lines = papers.flatMap(paper => paper.lines)
   const [gross, fees] = [sumOf(lines, 'gross'), sumOf(lines, 'fees')]
@@ -30,14 +30,14 @@ export function stepsToNet(papers: readonly SettlementDraft[]): CalculationRow[]
   ]
 }
 
-/** Whether the promoter gets the guarantee, because the share of the whole is less. */
+/** Whether the promoter gets the guarantee because it exceeds their share of the total. */
 export function isGuaranteePaid(of: SettlementDraft, before: readonly SettlementDraft[]): boolean {
   const papers = [...before, of]
   const whole = applyTerms(of, sumOf(papers, 'netMinor'), sumOf(papers, 'cardMinor'))
   return whole.earnedMinor > whole.byShareMinor
 }
 
-/** From the net to what is due. A supplement works the whole out again, and takes off what `before` has settled. */
+/** The calculation from net to amount due. A supplement recalculates the total and deducts the amounts settled in `before`. */
 export function stepsToDue(of: SettlementDraft, before: readonly SettlementDraft[]): CalculationRow[] {
   const { shareBasisPoints: share, commissionBasisPoints: commission, royaltyBasisPoints: royalty } = of
   const { guaranteeMinor, costsMinor, costsFor, dueMinor, currency } = of

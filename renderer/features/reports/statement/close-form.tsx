@@ -27,7 +27,7 @@ import { useRunWords } from './use-run-words'
 interface CloseProps {
   draft: SettlementDraft
   before: readonly Settlement[]
-  /** All dates as they are now. A supplement's own lines are only those that have changed. */
+  /** The current figures for all dates. A supplement's own lines cover only the dates that changed. */
   dates: readonly SettlementLine[]
   eventIds: readonly string[]
   way: Settlement['paidBy'] | undefined
@@ -35,7 +35,7 @@ interface CloseProps {
   onClosed(draft: SettlementDraft): void
 }
 
-/** Closes a draft, once the manager has chosen how it is paid, and ticked that its figures are right. */
+/** Closes a draft once the manager has chosen a payment method and confirmed the figures. */
 export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed }: CloseProps) {
   const [ids] = useState(createTryIds)
   const paidBy = draft.dueMinor === 0 ? 'transfer' : way
@@ -72,7 +72,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const isLocked = useIsLocked('settlement')
   const runWords = useRunWords()
   const promoters = promotersOf(draft.lines)
-  // A change of the figures takes the tick away.
+  // Any change to the figures clears the checkbox.
   const isChecked = checked === figures && !isLocked
   const close = () =>
     confirmIfNeeded(promoters.length > 1 && text.askAsOne(promoters.length), () => run(true))

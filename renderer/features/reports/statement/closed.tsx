@@ -23,7 +23,7 @@ interface ListProps {
   onOpen(settlement: Settlement): void
 }
 
-/** Everything that was closed, the highest number first. */
+/** All closed settlements, highest number first. */
 export function ClosedList({ closed, changed, onOpen }: ListProps) {
   const runWords = useRunWords()
   const { timeZone } = useTelling()

@@ -12,7 +12,7 @@ import { CloseForm } from './close-form'
 import { Sheet } from './sheet'
 import { readTerms, type TypedTerms } from './typed-terms'
 
-/** What the venue has closed. */
+/** The venue's closed settlements. */
 export interface Closed {
   settlements: readonly Settlement[]
   last?: LastDrawerNumbers | undefined
@@ -28,11 +28,11 @@ interface DraftProps {
   onClosed(draft: SettlementDraft): void
 }
 
-/** What closing these events on the typed terms would store, with the form that closes them. */
+/** A preview of the settlement for these events on the entered terms, with the form that closes it. */
 export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed }: DraftProps) {
   const { pages: [page] = [], state, isOld } = useReports([statementQuestion(eventIds, currency)])
   const venue = useTerminal(({ welcome }) => welcome?.venueName) ?? ''
-  // The form goes while a term is half typed.
+  // Kept here because the form unmounts while a term is only partly typed.
   const [way, onWay] = useState<Settlement['paidBy']>()
   if (!page) return <FailureCallout state={state} />
   const { settlements, last, letterhead } = closed

@@ -1,6 +1,6 @@
 import type { Recording } from '../../../gallery/recording'
 
-/** Gives the gallery a run of three dates, whose figures add up, and a cancelled one. */
+/** Adds a run to the gallery: three dates with consistent figures, plus a cancelled date. */
 export function withRun(recording: Recording): void {
   const dates = ['05', '06', '07'].map(day => [`run-${day}`, 'Cinderella', `2026-03-${day}T19:30:00.000Z`])
   const figures = [204, 4_700_00, 200_00, 750_00, 3_750_00, 250]

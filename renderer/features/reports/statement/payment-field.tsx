@@ -10,7 +10,7 @@ interface PaymentProps {
   onPaidBy(paidBy: Settlement['paidBy']): void
 }
 
-/** Transfer or cash, with what the safe holds by the books. */
+/** A choice of bank transfer or cash, showing the safe's recorded balance. */
 export function PaymentField({ draft: { currency, dueMinor }, paidBy, onPaidBy }: PaymentProps) {
   const { day } = useVenueMoment()
   const { pages: [page] = [] } = useReports([

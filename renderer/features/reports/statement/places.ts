@@ -3,11 +3,11 @@ import { sum } from '#shared/orders/worth'
 
 type SettlementPrice = SettlementSales['prices'][number]
 
-/** A price of nothing, such as a carer's, is as free as a comp. */
+/** Zero-priced tickets, such as a carer's, count as free, just like comps. */
 export const paidIn = ({ each, takings, sold }: SettlementPrice) => (each === 0 && takings === 0 ? 0 : sold)
 export const freeIn = (price: SettlementPrice) => price.comps + price.sold - paidIn(price)
 
-/** What became of the places. The comps are among the free ones. */
+/** A breakdown of the capacity. Free tickets include comps. */
 export function placesIn({ prices, holds, capacity }: SettlementSales) {
   const [paid, free, held] = [sum(prices.map(paidIn)), sum(prices.map(freeIn)), sumOf(holds, 'places')]
   const unsold = Math.max(0, capacity - paid - free - held)

@@ -17,7 +17,7 @@ import { useCancelled } from './use-cancelled'
 import { useRunWords } from './use-run-words'
 
 const text = statementText.choice
-/** How many productions are listed; typing finds the others. */
+/** The maximum number of productions listed; the rest can be found by searching. */
 const mostListed = 50
 
 interface Ticks {
@@ -27,7 +27,10 @@ interface Ticks {
   onChosen(eventIds: readonly string[]): void
 }
 
-/** The productions, to be ticked. Each opens into its dates. A ticked one stays listed, whatever is typed. */
+/**
+ * A checklist of productions, each expanding to show its dates. Selected productions stay listed regardless of the search
+ * text.
+ */
 export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly SettlementRun[] }) {
   const runWords = useRunWords()
   const [typed, setTyped] = useState('')

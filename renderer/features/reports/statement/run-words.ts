@@ -5,9 +5,9 @@ import { named } from '../../../ui/text'
 type SettlementDate = Pick<SettlementLine, 'eventId' | 'event' | 'starts'>
 
 /**
- * The productions of these dates, with the first and the last day. A production whose dates differ in name has its
- * present one if any of them has that, and else that of its last date.
- * @param productionOf by a date's id
+ * Names the productions of these dates, with the first and last day. If a production's dates have different names, uses
+ * its current name if any date has it, or else the name of its last date.
+ * @param productionOf looks up the production by event id
  */
 export function runInWords(
   lines: readonly SettlementDate[],
@@ -20,7 +20,7 @@ export function runInWords(
     if (names.get(production) !== production.name) names.set(production, named(event))
   }
   const starts = lines.flatMap(line => line.starts ?? []).sort()
-  // A single date may share its day with a matinée.
+  // Add the time for a single date, since there may be a matinée on the same day.
   const whenOf = (start: string) =>
     dayAndYear(start, timeZone) + (starts.length === 1 ? ` ${timeOfDay(start, timeZone)}` : '')
   const days = [...starts.slice(0, 1), ...starts.slice(-1)].map(whenOf)

@@ -6,14 +6,17 @@ export type SettlementsByEvent = ReadonlyMap<string, Pick<Settlement, 'number'>>
 export interface SettlementRun {
   productionId: string
   lines: SettlementLine[]
-  /** What a tick on the production chooses: its unsettled dates, or else those of a changed settlement, or else of its latest. */
+  /**
+   * The dates selected by ticking the production: its unsettled dates, falling back to those of a changed settlement,
+   * then to those of its latest settlement.
+   */
   due: string[]
 }
 
 /**
- * Groups performances by production. Those that wait for a settlement come first: those that need a supplement, the runs
- * that are over, then the others.
- * @param lines the earliest first
+ * Groups performances by production. Runs awaiting settlement come first: those needing a supplement, then finished runs,
+ * then the rest.
+ * @param lines sorted earliest first
  * @param changed the numbers of the settlements that need a supplement
  */
 export function runsOf(
@@ -48,14 +51,17 @@ export function runsOf(
     .sort((one, other) => one.rank - other.rank || Math.abs(one.aheadMs) - Math.abs(other.aheadMs))
 }
 
-/** Names what typed terms belong to: the production, promoter and settlement of the date that was ticked first. */
+/** The key under which entered terms are stored: the production, promoter and settlement of the first selected date. */
 export function dealOf([first = '']: readonly string[], runs: readonly SettlementRun[], settled: SettlementsByEvent): string {
   const isFirst = ({ eventId }: SettlementLine) => eventId === first
   const run = runs.find(({ lines }) => lines.some(isFirst))
   return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])
 }
 
-/** A settlement with a guarantee that has other dates of the chosen productions. A run's guarantee must not be paid twice. */
+/**
+ * Finds a settlement with a guarantee that covers other dates of the selected productions. A run's guarantee must not be
+ * paid twice.
+ */
 export const guaranteedBeside = <Own extends Pick<Settlement, 'guaranteeMinor'>>(
   chosen: readonly string[],
   runs: readonly SettlementRun[],

@@ -20,24 +20,24 @@ interface SettlingProps {
   currency: string
   /** The numbers of the settlements that need a supplement. */
   changed: ReadonlySet<number>
-  /** Nothing is drawn, but what was ticked and typed stays. */
+  /** Renders nothing, but keeps the selection and input. */
   isHidden: boolean
   onClosed(draft: SettlementDraft): void
-  /** Stands under the statement. */
+  /** Rendered below the statement. */
   children: ReactNode
 }
 
 interface Unsaved {
-  /** By `dealOf`. */
+  /** Keyed by `dealOf`. */
   terms: Record<string, TypedTerms | undefined>
-  /** The ticked dates, if terms were typed for them. */
+  /** The selected dates, if terms have been entered for them. */
   chosen?: readonly string[] | undefined
 }
 
-/** Terms that were typed wait while another production is ticked, or another page is open. */
+/** Entered terms are kept when the user selects another production or opens another page. */
 const useUnsaved = unsavedDrafts<Unsaved>(({ chosen }) => chosen !== undefined)
 
-/** The choice of dates and the terms, beside the statement that they make. The address may name the first choice. */
+/** The date selection and terms, next to the resulting statement. The URL can specify the initial selection. */
 export function Settling({ closed, lines, currency, changed, isHidden, onClosed, children }: SettlingProps) {
   const [{ productionId, eventId }] = useAsked()
   const { events } = useChoices()
@@ -57,7 +57,7 @@ export function Settling({ closed, lines, currency, changed, isHidden, onClosed,
   const onTyped = (next: TypedTerms) =>
     keep(before => ({ terms: { ...before?.terms, [deal]: next }, chosen }))
   const fields = { typed, currency, onTyped }
-  /** A tick that cannot be settled together with the earlier ones replaces them. */
+  /** If a newly selected date cannot be settled together with the current selection, it replaces the selection. */
   function choose(wanted: readonly string[]) {
     const added = wanted.filter(id => !chosen.includes(id))
     const next = added.length === 0 || scopeOf(closed.settlements, wanted, currency) ? wanted : added

@@ -17,9 +17,9 @@ export const promotersOf = (lines: readonly SettlementLine[]) => distinct(lines.
 interface SheetProps extends SettlementTotalsProps {
   venue: string
   letterhead: readonly string[]
-  /** Settlements of releases up to 0.10.0 have none. */
+  /** Undefined for settlements made by releases up to 0.10.0. */
   sales: SettlementSales | undefined
-  /** Stands under the calculation. */
+  /** Rendered below the calculation. */
   children?: ReactNode
 }
 
@@ -30,7 +30,7 @@ export function Sheet({ venue, letterhead, sales, children, ...sums }: SheetProp
   const { lines } = before[0] ?? of
   const runWords = useRunWords()
   const { markOf, takenBackOf } = useCancelled()
-  // A supplement has only the dates that changed, and counts the places of all.
+  // A supplement lists only the dates that changed, but its seat counts cover all dates.
   const cancelled = [
     ...new Map(
       [...before, of].flatMap(settlement => settlement.lines.filter(markOf)).map(line => [line.eventId, line]),

@@ -18,7 +18,7 @@ import { useVenueMoment } from '../use-venue'
 import { ClosedList, ClosedSheet } from './closed'
 import { Settling } from './settling'
 
-/** What a promoter gets for a production or some of its dates, and the settlements that were closed. */
+/** The promoter's statement for a production or some of its dates, and the list of closed settlements. */
 export function StatementPage() {
   const [{ currency }] = useAsked()
   const { day: today } = useVenueMoment()
@@ -30,7 +30,7 @@ export function StatementPage() {
     isOld,
     isWaiting,
   } = useReports([{ names: ['statement-dates'], filter }])
-  // The numbers on paper may move the next settlement's.
+  // Entering the numbers from printed documents may change the next settlement number.
   const asksPaper = useDrawers(venue => venue?.asksPaperOf !== undefined)
   const stored = useRead(() => terminal.reports.settlements({}), `${page?.revision} ${asksPaper}`)
   const closed = stored.answer

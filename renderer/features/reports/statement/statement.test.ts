@@ -17,7 +17,7 @@ function draft(typed: Partial<TypedTerms>, net: number, closed: Settlement[] = [
 const said = (of: Settlement, before: Settlement[] = []) =>
   stepsToDue(of, before).map(([name, minor]) => `${name} = ${minor / 100}`)
 
-it('assumes no share', () => {
+it('does not assume a default share', () => {
   expect(read({ royalties: '10' })).toBe('missing')
   expect(read({ guarantee: '500' })).toMatchObject({ shareBasisPoints: 0, guaranteeMinor: 500_00 })
 })
@@ -28,11 +28,11 @@ it.each<Partial<TypedTerms>>([
   { commission: '-2' },
   { costs: [{ what: 'Piano', amount: '' }] },
   { costs: [{ what: ' ', amount: '5' }] },
-])('leaves nothing out that it cannot read: %j', typed => {
+])('does not silently drop invalid input: %j', typed => {
   expect(read({ share: '70', ...typed })).toBe('unreadable')
 })
 
-it('shows each term and each cost, also when the costs exceed the takings', () => {
+it('shows each term and cost, even when the costs exceed the takings', () => {
   const costs = [
     { what: '=1+1', amount: '900' },
     { what: '', amount: '' },
@@ -53,7 +53,7 @@ it('shows each term and each cost, also when the costs exceed the takings', () =
   ])
 })
 
-it('shows a settlement of an earlier release, and takes it off its supplement', () => {
+it('shows a settlement from an earlier release and deducts it from its supplement', () => {
   const costs = { costs: undefined, costsMinor: 5_00, costsFor: '', dueMinor: 45_00 }
   const old = { ...draft({ share: '50' }, 100_00), ...costs }
   expect(said(old)).toEqual(['Promoter’s share, 50 % = 50', 'Costs = -5', 'To pay out = 45'])
@@ -64,13 +64,13 @@ it('shows a settlement of an earlier release, and takes it off its supplement', 
   ])
 })
 
-it('knows whether a supplement rests on the guarantee', () => {
+it('detects whether a supplement is based on the guarantee', () => {
   const first = draft({ share: '50', guarantee: '40' }, 100_00)
   const paid = [90_00, 70_00].map(net => isGuaranteePaid(draft({ share: '50' }, net, [first]), [first]))
   expect(paid).toEqual([false, true])
 })
 
-it('ticks the unsettled ones of 400 dates, and keeps two productions of one name apart', () => {
+it('selects the unsettled dates out of 400, and keeps productions with the same name separate', () => {
   const events = Array.from({ length: 402 }, (_, n) => ({
     eventId: `e${n}`,
     productionId: n < 2 ? 'old' : 'new',
@@ -82,7 +82,7 @@ it('ticks the unsettled ones of 400 dates, and keeps two productions of one name
   expect(runsOf(lines, events, settled, 0, new Set([1]))[0]?.due).toEqual(['e0'])
 })
 
-it('shares typed terms only among the unsettled dates of one production and promoter', () => {
+it('shares entered terms only between unsettled dates of the same production and promoter', () => {
   const lines = [
     ...['a', 'b', 'settled', 'other'].map(id => line(id)),
     { ...line('hired'), presenter: 'Guest' },
@@ -94,7 +94,7 @@ it('shares typed terms only among the unsettled dates of one production and prom
   expect(deals.map(deal => deal === deals[0])).toEqual([true, true, false, false, false])
 })
 
-it('marks a settlement from a refund until its supplement', () => {
+it('flags a settlement as changed after a refund, until it has a supplement', () => {
   const first = draft({ share: '50' }, 100_00)
   const changed = (closed: Settlement[], net: number, currency = 'EUR') => [
     ...changedSettlements(closed, [line('a', net)], currency),
@@ -118,7 +118,7 @@ it('counts a carer’s ticket as free', () => {
   })
 })
 
-it('names a production once, also if a cancelled date has kept an old name', () => {
+it('names a production once, even if a cancelled date still has an old name', () => {
   const [tale, gala] = [{ name: 'A Tale' }, { name: 'Gala' }]
   const productionOf = new Map(Object.entries({ a: tale, b: tale, c: gala }))
   const words = (...names: string[]) =>

@@ -5,9 +5,9 @@ import { stepsToDue, stepsToNet } from './calculation'
 
 export interface SettlementTotalsProps {
   of: SettlementDraft
-  /** The settlement and the supplements that came before it. */
+  /** The earlier settlement and supplements. */
   before: readonly SettlementDraft[]
-  /** The calculation ends at the net. */
+  /** If true, the calculation stops at the net amount. */
   lacksTerms?: boolean
 }
 

@@ -19,7 +19,7 @@ interface TotalledTableProps<Row> {
   told: ValueFormatContext
 }
 
-/** A table as on paper: every row is drawn, and the totals stand once, at its end. */
+/** A print-style table: every row is rendered, and the totals appear once, at the end. */
 function Summed<Row>({ title, rows, nameOf, columns, told }: TotalledTableProps<Row>) {
   const cells = (of: readonly Row[]) =>
     columns.map(([name, kind, figureOf]) => (
@@ -58,7 +58,7 @@ function Summed<Row>({ title, rows, nameOf, columns, told }: TotalledTableProps<
   )
 }
 
-/** The sales by price, and what became of every place. */
+/** Sales by price, and a breakdown of the capacity. */
 export function Prices({ sales, told }: { sales: SettlementSales; told: ValueFormatContext }) {
   const { prices, holds } = sales
   const kinds = holds.map(hold => `${count(hold.places)} ${booksText.blockedFor[hold.heldFor] ?? hold.heldFor}`)
@@ -84,7 +84,7 @@ export function Prices({ sales, told }: { sales: SettlementSales; told: ValueFor
   )
 }
 
-/** A performance's start. It always has its year, because the paper is kept. */
+/** A performance's start time. Always includes the year, because printed statements are archived. */
 export const startOf = ({ starts }: SettlementLine, { timeZone }: ValueFormatContext) =>
   starts && `${dayAndYear(starts, timeZone)}, ${timeOfDay(starts, timeZone)}`
 

@@ -44,7 +44,7 @@ export function TermsFields({ typed, currency, onTyped }: TermsFieldsProps) {
   )
 }
 
-/** A line for each cost. Typing in the last line adds another, and an emptied line counts for nothing. */
+/** One line per cost. Typing in the last line adds a new line, and empty lines are ignored. */
 export function CostFields({ typed, currency, onTyped, title }: TermsFieldsProps & { title: string }) {
   const used = typed.costs.slice(0, typed.costs.findLastIndex(cost => !isBlank(cost)) + 1)
   const lines = [...used, { what: '', amount: '' }].slice(0, mostCosts)

@@ -19,13 +19,13 @@ export type TypedTerms = typeof blankTerms
 
 export const isBlank = ({ what, amount }: TypedCost) => !what.trim() && !amount.trim()
 
-/** An empty field is 0. Undefined if the text is no amount. */
+/** An empty field is 0. Returns undefined if the text is not a valid amount. */
 export const amountIn = (typed: string, currency: string) => typedSum(typed.trim() || '0', currency)
 export const rateIn = (typed: string) => typedBasisPoints(typed.trim() || '0')
 
 /**
- * @param settled the terms of the settlement that gets a supplement; then only the costs are read
- * @returns the terms, or why there are none
+ * @param settled the terms of the settlement being supplemented; if given, only the costs are read
+ * @returns the terms, or the reason they are invalid
  */
 export function readTerms(
   typed: TypedTerms,

@@ -3,7 +3,7 @@ import type { SettlementLine } from '#shared/drawers/settlement'
 import { booksText } from '../../../ui/text/later'
 import { useChoices } from '../filter/use-choices'
 
-/** What a statement says of cancelled dates. */
+/** Labels for cancelled dates on a statement. */
 export function useCancelled() {
   const { events } = useChoices()
   return useMemo(() => {

@@ -9,13 +9,13 @@ export interface CellProps {
   column: TableColumn
   value: ReportValue
   told: ValueFormatContext
-  /** Where the whole row leads. */
+  /** The link target for the whole row. */
   href: string | undefined
-  /** Stands under a date, such as “Cancelled”. */
+  /** A label shown below a date, such as “Cancelled”. */
   mark?: string | undefined
 }
 
-/** A text is cut to the width that the sizing row gives its column. On paper it wraps. */
+/** Text is truncated to the column width set by the sizing row. In print, it wraps instead. */
 const textLook = 'block truncate not-print:contain-inline-size print:whitespace-normal'
 
 export function Cell({ column, value, told, href, mark }: CellProps) {
@@ -26,7 +26,7 @@ export function Cell({ column, value, told, href, mark }: CellProps) {
         href={href}
         dir="auto"
         title={text}
-        // The whole row is this link: it can be clicked anywhere, and opened in a tab of its own.
+        // The link covers the whole row, so the row can be clicked anywhere or opened in a new tab.
         className={classes(
           column.kind === 'text' && textLook,
           'font-[550] outline-offset-0 after:absolute after:inset-0 not-print:hover:text-accent',

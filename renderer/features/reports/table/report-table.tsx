@@ -19,12 +19,12 @@ export interface ReportTableProps {
   name: ReportName
   rows: readonly ReportRow[]
   told: ValueFormatContext
-  /** Where a row leads, as an address. */
+  /** Returns the URL that a row links to. */
   hrefOf?: ((row: ReportRow) => string | undefined) | undefined
 }
 
 const rowHeight = 32
-/** A report's sortable rows with their sums. Only the visible rows are rendered. */
+/** A report's sortable rows with their totals. Only the visible rows are rendered. */
 export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTableProps) {
   const scrollRef = useRef<HTMLElement>(null)
   const { sorted: shown, order, sortBy } = useSorted(name, rows, ofPage)
@@ -35,7 +35,7 @@ export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTablePro
   const choices = useChoices()
   const markOf = useMemo(() => marksIn(name, choices), [name, choices])
   const ofDate = columns.find(({ heading }) => heading === 'performance' || heading === 'firstDate')
-  // Either all days of a table name their year, or none does.
+  // Show the year either on all of a table's dates or on none.
   const told = useMemo(() => {
     const dated = columns.filter(({ kind }) => kind === 'day' || kind === 'instant')
     return { ...ofPage, withYears: dated.some(({ at }) => rows.some(row => isFar(String(row[at])))) }

@@ -6,10 +6,10 @@ import { type ValueFormatContext, valueText } from '../rules/value-text'
 import { cellPadding } from './cell-look'
 
 const sampledRows = 30
-/** A text of up to so many letters, such as an order's number, is never cut. */
+/** Text up to this length, such as an order number, is never truncated. */
 const shortText = 16
 
-/** The first values of a column, its last and its longest. */
+/** Samples a column: its first few values, the last and the longest. */
 function samplesOf({ at, kind }: TableColumn, rows: readonly ReportRow[], told: ValueFormatContext): string[] {
   const lengthIn = (row: ReportRow) => String(row[at] ?? '').length
   const longest = rows.reduce((one, other) => (lengthIn(other) > lengthIn(one) ? other : one), [])
@@ -19,8 +19,8 @@ function samplesOf({ at, kind }: TableColumn, rows: readonly ReportRow[], told: 
 }
 
 /**
- * An invisible row from which the browser sizes the columns, so that they stay as they are while rows scroll in and out.
- * Only long texts may break in it, so only their columns shrink in a small window.
+ * An invisible row that the browser uses to size the columns, so that their widths stay stable while scrolling. Only long
+ * text can wrap in this row, so only those columns shrink in a small window.
  */
 export const SizingRow = memo(
   (props: { columns: readonly TableColumn[]; rows: readonly ReportRow[]; told: ValueFormatContext }) => (

@@ -4,7 +4,7 @@ import { classes } from '../../../ui/classes'
 import { type DataTableColumn, Table, type TableProps } from '../../../ui/table'
 import { moneyText } from '../rules/value-text'
 
-/** A short table in a card. Without rows it shows only a sentence. */
+/** A short table in a card. Shows only a message when there are no rows. */
 export function TableCard<Row>({
   title,
   empty,
@@ -24,7 +24,7 @@ export function TableCard<Row>({
   )
 }
 
-/** A column of amounts. @param look of those that are not zero */
+/** A column of amounts. @param look the style for non-zero amounts */
 export const moneyColumn = <Row,>(
   title: string,
   currency: string,

@@ -11,7 +11,7 @@ export interface TableHeadProps {
   onOrder(order: SortOrder): void
 }
 
-/** The column headings. Each is a button that sorts by its column, the largest first. */
+/** The column headings. Each is a button that sorts by its column, largest first. */
 export function TableHead({ columns, order, onOrder }: TableHeadProps) {
   return (
     <thead>

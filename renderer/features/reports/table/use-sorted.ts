@@ -6,7 +6,7 @@ import type { ValueFormatContext } from '../rules/value-text'
 
 const useOrders = create<Partial<Record<ReportName, SortOrder>>>(() => ({}))
 
-/** A report's rows in the order that the reader chose. Its table and its exports share that order. */
+/** A report's rows in the user's chosen sort order, which applies to both the table and its exports. */
 export function useSorted(name: ReportName, rows: readonly ReportRow[], told: ValueFormatContext) {
   const order = useOrders(orders => orders[name])
   const sorted = useMemo(

@@ -10,7 +10,7 @@ import { dateName } from '../words'
 
 const text = seasonsText.form
 
-/** The coming performances, of which a manager ticks those of a package. Its past ones stay in it unseen. */
+/** A checklist of upcoming performances for a package. Past performances stay in the package but are not shown. */
 export function DateChoice(props: {
   chosen: string[]
   problem: string | undefined
@@ -19,7 +19,7 @@ export function DateChoice(props: {
   const { chosen, problem, onChosen } = props
   const timeZone = useTimeZone()
   const [search, setSearch] = useState('')
-  // The dates that the package had stand first. A tick moves none.
+  // The package's original dates are listed first. Ticking a date does not reorder the list.
   const [atFirst] = useState(() => new Set(chosen))
   const words = folded(search).split(' ')
   const dates = inOrder(useEvents())
@@ -47,7 +47,7 @@ export function DateChoice(props: {
           error={problem}
           value={search}
           onValue={setSearch}
-          // Enter would send the form.
+          // Keep Enter from submitting the form.
           onKeyDown={event => event.key === 'Enter' && event.preventDefault()}
           autoComplete="off"
         />

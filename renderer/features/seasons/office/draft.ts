@@ -13,12 +13,12 @@ import type { FormProblems } from '../../../ui/use-form'
 
 const say = seasonsText.form.problems
 
-/** A price that the form has a field for. Without `singlesMinor`, the package has it, but not all its dates do. */
+/** A price that has a field in the form. `singlesMinor` is missing if the package has this price but some of its dates do not. */
 export type OfferedPackagePrice = Omit<PackagePrice, 'priceMinor'> & { singlesMinor?: number }
 
 export const fieldOf = ({ zone, priceType }: OfferedPackagePrice) => `price.${priceType}.${zone.toLowerCase()}`
 
-/** A package as it is typed. `prices` go by `fieldOf`. */
+/** A package's form values. `prices` is keyed by `fieldOf`. */
 export const draftOf = (pack: Package | undefined) => ({
   name: pack?.name ?? '',
   eventIds: pack?.eventIds ?? [],
@@ -31,7 +31,7 @@ export const draftOf = (pack: Package | undefined) => ({
 })
 export type PackageDraft = ReturnType<typeof draftOf>
 
-/** The terms that a draft says, and what is wrong with it. @param currencies those of its dates */
+/** Parses a draft into terms and validation errors. @param currencies the currencies of its dates */
 export function readDraft(
   draft: PackageDraft,
   offered: readonly OfferedPackagePrice[],

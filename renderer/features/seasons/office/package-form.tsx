@@ -30,7 +30,7 @@ import { packagePath, packagesPath } from './paths'
 
 const text = { ...seasonsText.packages, ...seasonsText.form }
 
-/** Makes a package, or changes `pack`. */
+/** Creates a package, or edits `pack`. */
 export function PackageForm({
   pack,
   packages,
@@ -46,7 +46,7 @@ export function PackageForm({
   const venueCurrency = useVenueCurrency()
   const currenciesOf = ({ eventIds }: PackageDraft) =>
     eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? venueCurrency)
-  // The prices on offer follow from the draft, and the form checks the draft before they are known.
+  // The available prices are derived from the draft, but the form validates the draft before they are known.
   const lastOffered = useRef<OfferedPackagePrice[]>([])
   const read = (typed: PackageDraft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
   const isTaken = (name: string) =>
@@ -132,7 +132,7 @@ export function PackageForm({
             <Select
               {...field('follows')}
               label={text.follows}
-              // Until the renewal, a new subscriber could take the seat of an old one.
+              // Until the renewal has run, a new subscriber could take an existing subscriber's seat.
               onValue={follows => set({ follows, ...(!pack && { isOnSale: !follows }) })}
               options={[
                 { value: '', label: text.noneBefore },

@@ -49,7 +49,7 @@ export function PackagePage({
     state,
     run,
   } = useRead(() => terminal.seasons.subscribers({ packageId }), useSalesMark(pack))
-  /** The count from before a renewal, which must not stand beside its outcome. */
+  /** The count from before a renewal. It is stale, so it must not be shown next to the renewal's result. */
   const [outdated, setOutdated] = useState<typeof counted>()
   const answer = counted === outdated ? undefined : counted
   const latest = useRef(counted)
@@ -166,7 +166,7 @@ function figureText(figures: SeasonFigures, name: keyof typeof text.figures, cur
 
 const file = exportText.subscribers
 
-/** A subscriber's state, and what a manager may have to do about it. */
+/** A subscriber's status, and any action a manager needs to take. */
 const stateText = (
   { state, email, otherSeats = [], lacks = [], offer, hasBounced, hasDeposit, seatsOf }: Subscriber,
   words: Pick<typeof file, 'figures' | 'offers' | 'marks' | 'oddNight'>,

@@ -13,7 +13,7 @@ import { packagesPath } from './paths'
 
 const text = seasonsText.packages
 
-/** The pages under Manage → Packages. They share one reading of the venue's packages. */
+/** The pages under Manage → Packages. They share a single query for the venue's packages. */
 export function PackageRoutes() {
   const { answer, state, run } = useRead(() => terminal.seasons.list({}))
   if (!answer)

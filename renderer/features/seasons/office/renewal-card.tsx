@@ -25,7 +25,10 @@ import { useSalesMark } from './use-sales-mark'
 const text = seasonsText.renewal
 const refusedAtOnce = ['SEASON_REFUSED', 'IN_THE_PAST', 'NOT_ON_SALE', 'NOT_FOUND', 'LIMIT_EXCEEDED'] as const
 
-/** Reserves the seats of the package `before` for their owners, and says who needs a manager's hand. */
+/**
+ * Reserves the seats from the `before` package for their subscribers, and lists the subscribers who need a manager's
+ * attention.
+ */
 export function RenewalCard({
   pack,
   before,
@@ -60,7 +63,7 @@ export function RenewalCard({
         .finally(() => Promise.all([onRenewed(), foreseen.run()])),
     )
   })
-  // Any other failure may come after some of the reservations.
+  // Any other failure can occur after some reservations have already been made.
   const { state: renewal } = renew
   const isCutOff =
     renewal.status === 'failed' && !refusedAtOnce.some(code => isRefusal(renewal.failure, code))
@@ -114,7 +117,7 @@ export function RenewalCard({
   )
 }
 
-/** Those who need a manager's hand. */
+/** The subscribers who need a manager's attention. */
 function Exceptions({ outcome, titles }: { outcome: Renewed; titles: typeof text.foreseen }) {
   return (
     <>

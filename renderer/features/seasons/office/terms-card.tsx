@@ -6,7 +6,7 @@ import { seasonsText } from '../../../ui/text/later'
 import { Prices } from '../sale/prices'
 import { dateName } from '../words'
 
-/** A package's dates, and what it costs. */
+/** A package's dates and prices. */
 export function TermsCard({ pack }: { pack: Package }) {
   const timeZone = useTimeZone()
   const byId = useEvents(state => state.byId)

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react'
 import type { Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 
-/** Counting subscribers reads all orders of their dates, so it waits for a pause in the selling. */
+/** Counting subscribers reads every order for their dates, so wait for a pause in sales. */
 const pauseMs = 2_000
 
-/** Changes after a date of the package was sold, reserved, paid or given back. */
+/** A value that changes after a sale, reservation, payment or refund for one of the package's dates. */
 export function useSalesMark({ eventIds }: Package): string {
   const now = useEvents(({ byId }) =>
     eventIds.map(eventId => `${byId.get(eventId)?.sold} ${byId.get(eventId)?.reserved}`).join(),

@@ -11,7 +11,7 @@ import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 
-/** A package's dates that are still to come. Where the guest chooses, each has a box. */
+/** A package's upcoming dates. If the customer can choose dates, each has a checkbox. */
 export function Dates({
   pack: { eventIds, choose },
   request,
@@ -70,7 +70,7 @@ export function Dates({
   )
 }
 
-/** Among the dates, the arrows move from box to box. Elsewhere they choose the package. */
+/** Within the date list, the arrow keys move between checkboxes. Elsewhere they select the package. */
 function moveAmongBoxes(event: KeyboardEvent<HTMLInputElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
   if (!by) return

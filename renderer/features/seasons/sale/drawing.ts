@@ -2,7 +2,7 @@ import type { SeatDrawing } from '../../../seat-map/scene'
 import { circle, dot, slash, square } from '../../../seat-map/shapes'
 import { seatKinds } from '../../../seat-plan/plan'
 
-/** Each look of a seat, the lowest first, with the classes of its sample in the legend. */
+/** The seat styles, lowest first, with the classes for their legend swatches. */
 export const seatLooks = {
   none: 'border-transparent bg-line',
   most: 'border-2 border-warn-fill',

@@ -28,7 +28,7 @@ import type { SeasonTicketDraft } from './use-request'
 const text = seasonsText.sale
 const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
-/** Who subscribes, where they sit and what they pay. From here the tickets go into the counter's basket. */
+/** The subscribers, with their seats and prices. Adds their tickets to the counter's basket. */
 export function Party({
   pack,
   wished,
@@ -42,14 +42,14 @@ export function Party({
     wished
   const [, navigate] = useLocation()
   const [isOnCard, setOnCard] = useState(false)
-  // An Enter that comes before its seats waits for them.
+  // If Enter is pressed before the seats have been found, it is deferred until they arrive.
   const [isWanted, setWanted] = useState(false)
   function add(priceType: string) {
     wished.add(priceType, Number(times) || 1)
     setTimes('')
   }
   const kinds = [...new Map(pack.prices.map(price => [price.priceType, price.priceName]))]
-  // A price type has the key that it has at the counter.
+  // Each price type uses the same key as at the counter.
   const inKeyOrder = [...new Set([...listed, ...new Map(kinds).keys()])]
   const keyOf = (priceType: string) => priceKeys[inKeyOrder.indexOf(priceType)]
   const zones = [...new Set(pack.prices.map(({ zone }) => zone))]
@@ -63,10 +63,10 @@ export function Party({
       .catch((failure: unknown) => wished.again().then(() => Promise.reject(failure)))
     const eventId = basket?.lines.findLast(line => line.season)?.eventId
     if (!eventId) return
-    // An offer from before would take the Enter that pays.
+    // Clear any earlier notice, or its offer would intercept the Enter meant for payment.
     notify(undefined)
     navigate(counterPath(wished.map?.eventId ?? eventId))
-    // Renewals go by the buyer.
+    // Renewals are linked to the buyer, so ask for one.
     if (!useTill.getState().buyer) toggleTool('buyer')
   })
   const canHold = hasDates && request.priceTypes.length > 0 && !failed
@@ -121,7 +121,7 @@ export function Party({
               ...zones.map(value => ({ value, label: named(value) })),
             ]}
             onValue={setZone}
-            // Elsewhere the arrows choose the package.
+            // Outside this field, the arrow keys select the package.
             onKeyDown={event => event.key.startsWith('Arrow') && event.stopPropagation()}
           />
         )}

@@ -2,7 +2,7 @@ import type { Package } from '#shared/seasons/package'
 import { Money } from '../../../ui/money'
 import { named } from '../../../ui/text'
 
-/** What the package costs one person, so that a cashier can say it before any seat is chosen. */
+/** The package's prices per person, so that the cashier can quote them before choosing seats. */
 export const Prices = ({ pack: { prices, currency } }: { pack: Package }) => (
   <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink">
     {prices.map(({ zone, priceType, priceName, priceMinor }) => (

@@ -12,7 +12,7 @@ import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 
-/** The plan of a package's first date. Each seat says on how many of its dates it is free. */
+/** The seating plan of a package's first date. Each seat shows how many of the dates it is available for. */
 export function SeasonMap({
   map: { eventId, areas },
   shown,
@@ -29,7 +29,7 @@ export function SeasonMap({
       const state = areas[areaOf(plan, index).areaId]?.[plan.slot[index] ?? 0]
       return state === seatStates.all ? 'all' : state === seatStates.most ? 'most' : 'none'
     })
-    // A seat that was clicked before any price stays marked.
+    // A seat clicked before a price is chosen stays highlighted.
     for (const { areaId, slot } of shown?.people.map(person => person.seat) ?? (at ? [at] : [])) {
       const index = slot === undefined ? undefined : seatAt(plan, { areaId, slot })
       if (index !== undefined) all[index] = 'chosen'
@@ -40,7 +40,7 @@ export function SeasonMap({
   if (!isThere || plan.count === 0) return null
   return (
     <>
-      {/* After a click, Enter takes the seats into the basket, and does not choose the map's own. */}
+      {/* Drop the focus after a click, so that Enter adds the seats to the basket instead of selecting a seat on the map. */}
       <div
         className="flex min-h-0 grow"
         onPointerUp={() => (document.activeElement as HTMLElement | null)?.blur()}

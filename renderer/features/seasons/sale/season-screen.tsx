@@ -21,7 +21,7 @@ import { useRequest } from './use-request'
 
 const text = seasonsText.sale
 
-/** Sells a season ticket: a package on the left, its seats in the middle, its people on the right. */
+/** The season ticket screen: packages on the left, seats in the middle and subscribers on the right. */
 export function SeasonScreen() {
   const [, navigate] = useLocation()
   const { answer, state } = useRead(() => terminal.seasons.list({}))

@@ -14,18 +14,18 @@ import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 
-/** Takes a seat by its name. A letter that is typed anywhere begins it; digits count people. */
+/** Selects a seat by name. Typing a letter anywhere starts the name; digits set the number of people. */
 export function SeatField({ map, sitAt, refuse, times, setTimes }: SeasonTicketDraft) {
   const plan = useSeatPlan()
   const [typed, setTyped] = useState('')
-  /** The seats of that name, if several sections have one. */
+  /** The matching seats, if the name exists in several sections. */
   const [offered, setOffered] = useState<number[]>([])
   const [marked, mark] = useState(0)
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     function onKey(key: KeyboardEvent) {
       if (!isWriting(key) || /\d/.test(key.key) || document.querySelector('[role$=dialog]')) return
-      // In `12F` the digits were the seat's, and no number of people.
+      // In `12F`, the digits turn out to be the seat number, not the number of people.
       if (times) flushSync(() => setTyped(times))
       setTimes('')
       field.current?.focus()
@@ -64,7 +64,7 @@ export function SeatField({ map, sitAt, refuse, times, setTimes }: SeasonTicketD
     } else if (all.length > 1) setOffered([...new Set([...free, ...all])].slice(0, 6))
     else end(all[0])
   }
-  // A typed seat waits for its Enter, also when a price key has taken the focus away.
+  // Enter confirms a typed seat name, even if a price key has since moved the focus.
   useLayoutEffect(() => {
     function onKey(event: KeyboardEvent) {
       const step =

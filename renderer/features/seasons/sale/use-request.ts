@@ -12,16 +12,19 @@ const text = seasonsText.sale
 
 type SeasonChoice = Pick<SeasonRequest, 'eventIds' | 'zone' | 'at'>
 
-/** What the guest wants of a package, with the seats and the map that the till finds for it. They follow other sales. */
+/**
+ * The customer's request for a package, with the seats and map that the till finds for it. Both update as other sales are
+ * made.
+ */
 export function useRequest(pack: Package) {
   const { packageId } = pack
-  // The people, and what was chosen of each package, stay while the guest asks about another one.
+  // Keep the party and each package's selections when the customer asks about another package.
   const [priceTypes, setPeople] = useState<string[]>([])
   const [choices, setChoices] = useState<Record<string, SeasonChoice>>({})
   const choice = choices[packageId] ?? { eventIds: pack.choose ? [] : pack.eventIds }
-  /** Why the last key or click has changed nothing. */
+  /** Why the last key press or click had no effect. */
   const [refused, refuse] = useState<string>()
-  /** The digits before a price key, or before the letter of a seat. */
+  /** The digits typed before a price key or a row letter. */
   const [times, setTimes] = useState('')
   const { eventIds } = choice
   const hasDates = eventIds.length === datesIn(pack)
@@ -46,7 +49,7 @@ export function useRequest(pack: Package) {
     refuse(undefined)
     setChoices(before => ({ ...before, [packageId]: { ...choice, ...before[packageId], ...changed } }))
   }
-  /** A seat that cannot be had leaves the proposal as it is. */
+  /** Choosing an unavailable seat leaves the proposal unchanged. */
   async function sitAt(at: SeasonRequest['at']) {
     const asked = {
       ...request,
@@ -67,9 +70,9 @@ export function useRequest(pack: Package) {
     request,
     hasDates,
     map: hasDates && map.state.status !== 'failed' ? map.answer : undefined,
-    /** Stays while the next one is on its way, so that nothing flickers. */
+    /** Kept while the next proposal loads, to avoid flicker. */
     shown: failed || priceTypes.length === 0 ? undefined : proposal.answer?.seen,
-    /** Whether `shown` is the answer to `wish`. */
+    /** Whether `shown` matches the current request. */
     isCurrent: !failed && proposal.answer?.asked === asked,
     failed,
     again: () => Promise.all([map.run(), proposal.run()]),
@@ -86,7 +89,7 @@ export function useRequest(pack: Package) {
     removeAt: (n: number) => setPeople(now => now.filter((_, at) => at !== n)),
     setZone: (zone: string) => change({ zone: zone || undefined, at: undefined }),
     sitAt,
-    // Another first date may have another plan, on which only a seat's name holds.
+    // A different first date may use a different plan, so only a seat chosen by name stays valid.
     setDates: (dates: string[]) => change({ eventIds: dates, ...(!choice.at?.name && { at: undefined }) }),
     times,
     setTimes,

@@ -15,8 +15,8 @@ const text = basketText.yes
 const leave = () => askApproval(undefined)
 
 /**
- * Asks for a supervisor's PIN. Replaces the ways to pay, so the cashier can do nothing else with the basket meanwhile.
- * With the PIN, the till sends the same request again. A change to the basket closes the form.
+ * Asks for a supervisor's PIN. Replaces the payment methods, so the cashier cannot do anything else with the basket while
+ * it is open. The till then resends the request with the PIN. Changing the basket closes the form.
  */
 export function ApprovalForm({ asked }: { asked: ApprovalRequest }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })

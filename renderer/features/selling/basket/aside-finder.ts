@@ -8,7 +8,7 @@ import { basketText, formatMoney } from '../../../ui/text'
 import { carryOut } from '../keys/commands'
 import { useFoundBasket } from './found-basket'
 
-/** Finds baskets that were put aside, by their names. Enter shows one in the list, and a second Enter recalls it. */
+/** Finds parked baskets by name. Enter shows the basket in the list, and a second Enter recalls it. */
 export const basketsAside: Finder['find'] = async text =>
   useAside
     .getState()

@@ -5,7 +5,7 @@ import { goodsInShort, goodsInWords } from '../../../sale/rules/goods'
 import { counterText, named } from '../../../ui/text'
 import { EventHeading } from './event-heading'
 
-/** The tickets and goods being paid at a card device. They are already an order, so they are read-only. */
+/** The tickets and goods being paid for at a card device. They are already part of an order, so they are read-only. */
 export function AtDevice({ payment }: { payment: DevicePayment }) {
   const { lines, goods = [], number, currency } = payment
   return (

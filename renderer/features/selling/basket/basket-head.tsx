@@ -12,7 +12,7 @@ import { inTurn } from '../keys/in-turn'
 import { keyOf } from '../keys/keys'
 import { letGo } from '../letting-go'
 
-/** How many tickets, and how long they are held. */
+/** Shows the ticket count and the remaining hold time. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: DisplayedBasket | undefined }) {
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
@@ -41,7 +41,7 @@ export function BasketHead({ bill, basket }: { bill: Bill; basket: DisplayedBask
   )
 }
 
-/** The time that fills the ring: the default hold of ten minutes. Longer holds also start with a full ring. */
+/** A full ring represents the default hold of ten minutes. Longer holds also start with a full ring. */
 const fullRingMs = 10 * 60_000
 const soonMs = 120_000
 const nowMs = 30_000

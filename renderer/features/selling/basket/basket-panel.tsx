@@ -53,7 +53,7 @@ const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-corre
 const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))
 const DrawerQuestion = loadedLater('DrawerQuestion', () => import('../drawer/drawer-question'), Nothing)
 
-/** The right side of the counter: the sale before this one, what this customer takes, and what they pay. */
+/** The right side of the counter: the previous sale, the current basket and the payment controls. */
 export function BasketPanel() {
   const { sale, undo } = useTill()
   const lastSale = useLastSale()
@@ -62,7 +62,7 @@ export function BasketPanel() {
   const exchange = useExchangeNow()
   const asking = useAsking(exchange?.operationId)
   const stopped = useExchange(state => state.stopped)
-  // An exchange with its old and its new tickets needs the room.
+  // Hide the last sale to make room for an exchange's old and new tickets.
   const toldSale = exchange && whole.itemCount > 0 ? undefined : lastSale
   const done = useExchange(state => state.done)
   const asked = useApprovalRequest(state => state.asked)
@@ -83,7 +83,7 @@ export function BasketPanel() {
     ? { ...whole, ticketCount: 0, itemCount: 0, discounts: [], fees: [], taxes: [] }
     : whole
   return (
-    // Containment makes a price key quick, but would cut off a form that floats beside the basket.
+    // CSS containment speeds up the price keys, but would clip a form that floats beside the basket.
     <aside
       aria-label={counterText.basket}
       className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface contain-strict has-[.fixed]:contain-none"

@@ -4,7 +4,7 @@ import { isTillInUse } from '../../../sale/till-store'
 import { sellingNow } from '../../../stores/use-selling'
 import { showPanel, useTender } from '../tender/tender-store'
 
-/** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
+/** Toggles a tool. A tool with nothing to act on stays closed. */
 export function toggleTool(tool: BasketTool): void {
   const isOpen = useBasketTool.getState().tool === tool
   const { ticketCount, itemCount, exchange } = currentBill()
@@ -25,13 +25,13 @@ useTender.subscribe(({ panel }, before) => {
   if (panel !== before.panel && panel !== 'notes') closeTool()
 })
 
-// Close the tool when the sale's step or the customer changes. Only an empty till recalls a basket.
+// Close the tool when the sale's step or the customer changes. A basket can only be recalled to an empty till.
 useTill.subscribe((now, before) => {
   if (useBasketTool.getState().tool === 'recall' && isTillInUse(now) && !isTillInUse(before)) closeTool()
   if (now.sale.step !== before.sale.step || now.lastSale?.orderId !== before.lastSale?.orderId) closeTool()
 })
 
-// A form that was left open must not add to an exchange what its sum leaves out.
+// Close any open form when an exchange starts, or it could add items that the exchange's total does not include.
 useExchange.subscribe(({ exchange }, before) => {
   if (exchange && !before.exchange) closeTool()
 })

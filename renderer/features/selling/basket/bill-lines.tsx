@@ -164,7 +164,7 @@ function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undef
   )
 }
 
-/** Why a ticket differs from its list price: it was repriced. */
+/** The reason a ticket was repriced, if it was. */
 function whyRepriced(line: TicketLine | undefined, currency: string): string | undefined {
   if (!line?.repriced) return undefined
   const { listedMinor, reason } = line.repriced

@@ -22,8 +22,8 @@ const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)
 
 /**
- * Corrects all the cash received and shows the new change: the customer found coins, or the cashier mistyped. Of several
- * cash parts, the last takes the difference.
+ * Corrects the total cash received and shows the new change, for when the customer finds coins or the cashier mistypes.
+ * With several cash parts, the last one absorbs the difference.
  */
 export function CashCorrection({ sale }: { sale: LastSale }) {
   const { orderId, currency } = sale
@@ -32,7 +32,7 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
   const [typed, setTyped] = useState('')
   const givenMinor = typedMinor(typed.trim(), currency)
   const isEnough = givenMinor !== undefined && givenMinor >= totalMinor
-  /** The next customer has come, so the digits were her number of tickets. */
+  /** The cashier has moved on to the next customer, so treat the digits as a ticket count. */
   const sellInstead = (at: number) => () => {
     onLeave()
     if (/^\d+$/.test(typed)) useDesk.setState({ typed })

@@ -5,7 +5,7 @@ import { tenderText } from '../../../ui/text'
 
 const text = tenderText.reserve
 
-/** Says that this sale will print no tickets, and for whom they wait. */
+/** Shows that this sale's tickets will not be printed now, and who will collect them. */
 export function CollectorLine() {
   const name = useTill(({ collector, buyer }) => collector && (collector.customerName ?? buyer?.name ?? ''))
   if (name === undefined) return null

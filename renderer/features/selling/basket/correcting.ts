@@ -10,7 +10,7 @@ export function correctCash(orderId: string | undefined): void {
   useCorrecting.setState({ orderId })
 }
 
-// The next customer's Enter is for her sale.
+// Close the form when the next sale starts, so that Enter goes to that sale.
 useTill.subscribe((now, before) => {
   if (isTillInUse(now) && !isTillInUse(before)) correctCash(undefined)
 })

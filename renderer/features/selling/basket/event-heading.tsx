@@ -4,7 +4,7 @@ import { useNow } from '../../../ui/use-now'
 
 const minuteMs = 60_000
 
-/** The event that the lines below it are for. It stays in sight while they are scrolled. */
+/** The event heading above its lines. It stays visible while they scroll. */
 export function EventHeading({ name, start }: { name: string; start: string }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)

@@ -8,7 +8,7 @@ const seats = (count: number, priceType: string, from = 0) =>
     seat: heldSeat(from + n, { priceType }),
   }))
 
-it('makes one line of forty children, and leaves their three teachers by themselves', () => {
+it('collapses forty children into one line, and keeps their three teachers separate', () => {
   const folded = foldedLines([...seats(20, 'child'), ...seats(3, 'adult', 20), ...seats(20, 'child', 23)])
   expect(folded.map(line => (line.kind === 'folded' ? line.seats.length : line.kind))).toEqual([
     40,
@@ -18,7 +18,7 @@ it('makes one line of forty children, and leaves their three teachers by themsel
   ])
 })
 
-it('leaves a family as it is', () => {
+it('does not collapse a family', () => {
   const family = [...seats(2, 'adult'), ...seats(3, 'child', 2)]
   expect(foldedLines(family)).toEqual(family)
 })

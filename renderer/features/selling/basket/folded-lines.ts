@@ -5,14 +5,14 @@ import type { BillLine } from '../../../sale/rules/bill'
 export interface FoldedLine {
   kind: 'folded'
   seats: readonly (BillLine & { kind: 'seat' })[]
-  /** The first of them: all cost the same. */
+  /** The first seat. All of them have the same price. */
   of: TicketLine
 }
 
-/** Seats of one kind are folded from this count on. */
+/** The minimum number of similar seats to collapse into one line. */
 const foldedFrom = 8
 
-/** Folds many seats of one kind into one line, at the position of the first seat. */
+/** Collapses many similar seats into one line, at the position of the first seat. */
 export function foldedLines(lines: readonly BillLine[]): (BillLine | FoldedLine)[] {
   const kinds = new Map<string, (BillLine & { kind: 'seat' })[]>()
   for (const line of lines) {

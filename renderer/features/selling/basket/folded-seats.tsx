@@ -7,7 +7,7 @@ import { useDesk } from '../desk'
 import { rowOfLine, rowsInWords, whereInWords } from '../seating/seating-words'
 import type { FoldedLine } from './folded-lines'
 
-/** `40 × Child, rows D–H`. Lists the single seats when it is expanded, or when a key chooses one of them. */
+/** `40 × Child, rows D–H`. Lists the individual seats when expanded, or when one is selected with the keyboard. */
 export function FoldedSeats({
   line: { seats, of },
   currency,

@@ -1,4 +1,4 @@
 import { create } from 'zustand'
 
-/** The basket that the search found last. The list of baskets that were put aside begins on it. */
+/** The basket most recently found by search. The list of parked baskets opens with it selected. */
 export const useFoundBasket = create<{ basketId?: string }>(() => ({}))

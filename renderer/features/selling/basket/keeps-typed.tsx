@@ -3,15 +3,15 @@ import { basketText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../keys/keys'
 
-/** These close the form that is open. */
+/** These commands close the open form. */
 const leaving = [
   ...(['card', 'split', 'gift', 'reserve', 'invoice'] as const),
   ...(['donation', 'goods', 'season', 'voucher', 'reprice', 'putAside', 'houseSeats'] as const),
 ]
 
 /**
- * A form shows this while it has something typed that is not entered yet. It stops the keys and the buttons beside the form that
- * would drop that, and then says so.
+ * Rendered by a form that has unsubmitted input. Blocks the keys and nearby buttons that would discard the input, and
+ * shows a warning instead.
  */
 export function KeepsTyped({ form }: { form: RefObject<HTMLElement | null> }) {
   const [isWarned, setWarned] = useState(false)

@@ -42,7 +42,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   )
   const methods = sale.as === 'paid' ? tenderText.paidBy(sale.methods) : ''
   const list = originOfLent(orderId)
-  // Without its time, an earlier sale reads like the answer to the last Enter.
+  // Without a timestamp, an earlier sale would look like the result of the last Enter.
   const when = sale.earlierAt ? `${timeOfDay(sale.earlierAt, timeZone)} · ` : ''
   const title = when + titleOf(sale, timeZone)
   if (hasNext)
@@ -114,7 +114,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           kind="quiet"
           size="touch-tight"
           keys={hasChange && !isLarge ? undefined : keyOf('undo')}
-          // The second half of a double click on the basket's bin lands here.
+          // Ignore the second click of a double click on the basket's bin icon, which lands here.
           onClick={({ detail }) => detail < 2 && undoing.ask()}
         >
           {tenderText.undo}

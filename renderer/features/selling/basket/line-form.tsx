@@ -7,15 +7,15 @@ import { closeTool } from './basket-tool'
 import { KeepsTyped } from './keeps-typed'
 
 /**
- * A one-line form to type or scan into. Esc closes it; Enter submits it wherever the focus is. Refused text stays in
- * the field for correction.
+ * A one-line form for typed or scanned input. Esc closes it; Enter submits it wherever the focus is. Rejected text stays
+ * in the field for correction.
  */
 export function LineForm(props: {
   label: string
   hint?: string
-  /** It stands in the field at first, and typing replaces it. */
+  /** The field's initial value. Typing replaces it. */
   suggested?: string | undefined
-  /** A scanned voucher or gift card is entered here. */
+  /** Whether scanned vouchers and gift cards go into this field. */
   takesCodes?: boolean
   action: ReactNode
   busy: boolean

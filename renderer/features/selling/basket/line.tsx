@@ -5,7 +5,7 @@ import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
 import { counterText } from '../../../ui/text'
 
-/** One line of the basket, with its sum and the button that removes it. */
+/** One line of the basket, with its total and a remove button. */
 export function Line(props: {
   tile: ReactNode
   tileLook: string
@@ -13,7 +13,7 @@ export function Line(props: {
   detail: string
   isWarning?: boolean
   price?: ReactNode
-  /** The whole line in words. */
+  /** A text description of the whole line. */
   name: string
   totalMinor: number
   currency: string

@@ -8,7 +8,7 @@ import { LostCard, Questions } from './lost-card'
 
 type UnconfirmedSale = CurrentSale & { step: 'checking' | 'not-sold' }
 
-/** A sale whose answer was lost: what is known, what is being done, and the one thing to do about the money. */
+/** Shown when a sale's response is lost: the known facts, the progress of the check, and what to do about the money. */
 export function LostAnswerCard({ sale, canSellAgain }: { sale: UnconfirmedSale; canSellAgain: boolean }) {
   return (
     <div className="shrink-0 p-3">

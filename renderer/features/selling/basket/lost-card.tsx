@@ -12,7 +12,7 @@ const tones = {
   danger: { line: 'border-danger-line', head: 'bg-danger-soft', icon: 'text-danger' },
 }
 
-/** The frame around a message about a lost answer. */
+/** The frame around a message about a lost response. */
 export function LostCard(props: {
   tone: keyof typeof tones
   icon: ReactNode

@@ -2,7 +2,7 @@ import type { PaymentMethod } from '#shared/orders/order'
 import { drivesCards } from '../../../stores/card-terminal'
 import { formatMoney, tenderText } from '../../../ui/text'
 
-/** Tells the cashier how an amount goes back to the customer. */
+/** Instructions for returning an amount to the customer. */
 export function moneyBackText(method: PaymentMethod, amountMinor: number, currency: string): string {
   const sum = formatMoney(amountMinor, currency)
   if (method === 'gift') return tenderText.toGiftCard(sum)

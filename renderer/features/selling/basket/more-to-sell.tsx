@@ -6,7 +6,10 @@ import { basketText, counterText } from '../../../ui/text'
 import { keepChange } from '../goods/acts'
 import { keyOf } from '../keys/keys'
 
-/** At an empty basket: a season ticket, and a donation. A low window has them only among the articles. */
+/**
+ * Season ticket and donation buttons, shown while the basket is empty. In a short window they appear only in the
+ * merchandise list.
+ */
 export function MoreToSell() {
   if (!useTerminal(state => state.welcome?.goods?.takesDonations)) return null
   return (

@@ -10,7 +10,7 @@ import { orderPath, withForm } from '../../../ui/paths'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useTender } from '../tender/tender-store'
 
-/** This till's card payments that still lack a result and that this window is not handling. */
+/** This till's pending card payments that this window is not handling. */
 export function OpenPayments() {
   const paying = useBaskets(state => state.paying)
   const timeZone = useTimeZone()

@@ -20,7 +20,7 @@ import { KeepsTyped } from './keeps-typed'
 
 const text = basketText.price
 
-/** Another price for the chosen seat, or for all tickets: 0 is a comp. A cashier needs a supervisor's PIN for it. */
+/** Overrides the price of the selected seat or of all tickets; 0 makes a comp. Cashiers need a supervisor's PIN. */
 export function PriceForm({ currency }: { currency: string }) {
   useHelpTopic('counter/selling#add-discounts-comps-and-extras')
   const supervisor = useSupervisor('price-changed')
@@ -52,7 +52,7 @@ export function PriceForm({ currency }: { currency: string }) {
     await repricing.reprice({ basketId, places, priceMinor: toMinor, reason: reason.trim(), approval })
     closeTool()
   })
-  /** The next keys go into the field that is complained about, so that a PIN never lands in the reason. */
+  /** Focus the invalid field, so that a PIN is never typed into the reason field. */
   function showProblems() {
     flushSync(() => setChecked(true))
     root.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()

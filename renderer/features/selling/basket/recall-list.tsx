@@ -15,7 +15,7 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool } from './basket-tool'
 import { useFoundBasket } from './found-basket'
 
-/** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
+/** Baskets parked at any till. The arrow keys move through them, and Enter recalls one. */
 export function RecallList() {
   useHelpTopic('counter/selling#park-a-basket')
   const baskets = useAside(state => state.baskets)

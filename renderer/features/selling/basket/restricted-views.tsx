@@ -2,7 +2,7 @@ import { EyeOff } from 'lucide-react'
 import type { TicketLine } from '#shared/orders/order'
 import { restrictedViews } from '../../../sale/rules/notices'
 
-/** Names the basket's seats with a restricted view, and why, for as long as they are in it. */
+/** Lists the restricted-view seats in the basket, with the reason for each. */
 export function RestrictedViews({ lines }: { lines: readonly TicketLine[] }) {
   const sentences = restrictedViews(lines)
   if (sentences.length === 0) return null

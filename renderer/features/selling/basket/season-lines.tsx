@@ -13,7 +13,7 @@ import { whereInWords } from '../seating/seating-words'
 import { Line } from './line'
 import { OpenRenewals } from './open-renewals'
 
-/** The heading names up to so many dates, so that the cashier can read them back. */
+/** The heading lists up to this many dates, so that the cashier can read them back. */
 const namedDates = 6
 
 /** A line for each season ticket, under the name of its package. */

@@ -8,7 +8,7 @@ import { useIsAnswerKey } from '../../../ui/confirm-prompt'
 import { languagesText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
 
-/** Gives this customer's tickets the next language. The next customer gets the venue's again. */
+/** Switches this customer's tickets to the next language. The venue's default is restored for the next customer. */
 export function nextTicketLanguage(): void {
   const usual = languageFor('tickets', useTerminal.getState().welcome?.languages)
   useTill.setState(({ language = usual }) => {
@@ -17,7 +17,7 @@ export function nextTicketLanguage(): void {
   })
 }
 
-/** Gives the tickets a customer's own language, if they have one. */
+/** Sets the ticket language to the customer's preferred language, if they have one. */
 export function takeLanguageOf(preferred: string | undefined): void {
   const language = knownLanguage(preferred)
   if (language) useTill.setState({ language })

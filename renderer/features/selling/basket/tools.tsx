@@ -14,7 +14,7 @@ const AsideForm = loadedBeside('AsideForm', () => import('./line-tools'))
 const PriceForm = loadedBeside('PriceForm', () => import('./price-form'))
 const HouseTool = loadedBeside('HouseTool', () => import('../house-seats/house-tool'))
 
-/** What can be done with the basket besides paying it. */
+/** The basket actions other than payment. */
 export function BasketTools({ currency }: { currency: string }) {
   const tool = useBasketTool(state => state.tool)
   const vouchers = useTill(state => state.vouchers)
@@ -65,7 +65,7 @@ export function BasketTools({ currency }: { currency: string }) {
   )
 }
 
-/** Shows how many baskets are put aside at all tills, and opens their list. */
+/** Shows the number of parked baskets across all tills, and opens the list. */
 export function RecallButton() {
   const waiting = useAside(state => state.baskets.length)
   if (waiting === 0) return null

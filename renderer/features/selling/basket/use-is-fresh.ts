@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 
 let lastSeen: unknown
 
-/** Whether `result` is new to the cashier: she has neither pressed a key nor left it. Auto-repeats do not count. */
+/** Whether `result` is still new to the cashier, who has not yet pressed a key or navigated away. Auto-repeats are ignored. */
 export function useIsFresh(result: unknown): boolean {
   const [seen, setSeen] = useState(lastSeen)
   useEffect(() => {

@@ -13,7 +13,7 @@ import { closeTool } from '../basket/basket-tool'
 import { showPanel } from '../tender/tender-store'
 
 const tries = createTryIds()
-/** Who took which shift's tray out in this window. It may be a colleague's, if they share it. */
+/** The shift whose tray was removed in this window, and the user who removed it. A shared shift may belong to a colleague. */
 let takenOut: { number: number; by: string } | undefined
 
 function username(): string {
@@ -21,7 +21,7 @@ function username(): string {
   return session.status === 'signed-in' ? session.user.username : ''
 }
 
-/** The paused shift that the user goes on with: the one that they took out, else their own. */
+/** The paused shift to resume: the one whose tray the user removed, or else their own. */
 export function shiftToResume(): Shift | undefined {
   const venue = useDrawers.getState()
   const paused = venue ? pausedShifts(venue) : []
@@ -31,7 +31,7 @@ export function shiftToResume(): Shift | undefined {
   )
 }
 
-/** Opens a form of the drawer in place of the ways to pay, or closes it when it is open. */
+/** Toggles a cash drawer form, which replaces the payment methods. */
 export function toggleQuestion(is: DrawerQuestion['is']): void {
   closeTool()
   showPanel('notes')
@@ -40,8 +40,8 @@ export function toggleQuestion(is: DrawerQuestion['is']): void {
 }
 
 /**
- * Takes this till's tray out, or puts the user's paused one in. If there is neither, asks which tray goes in.
- * During a sale the tray stays in.
+ * Removes this till's tray, or inserts the user's paused tray. If there is neither, asks which tray to insert. The tray
+ * cannot be removed during a sale.
  */
 export function trayInOrOut(): void {
   const venue = useDrawers.getState()

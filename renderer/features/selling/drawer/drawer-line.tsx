@@ -17,7 +17,7 @@ import { shiftToResume } from './acts'
 
 const text = drawerText.line
 
-/** Says which drawer is in this till. It stands out only while one is lacking, or stays shut. */
+/** Shows which drawer is in this till. Highlighted only when a drawer is missing or fails to open. */
 export function DrawerLine() {
   const venue = useDrawers()
   const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))

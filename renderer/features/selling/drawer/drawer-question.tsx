@@ -20,11 +20,11 @@ import { shiftToResume } from './acts'
 
 const leave = () => askAtCounter(undefined)
 
-/** The drawer's forms. They stand in place of the ways to pay, so the basket or the order stays in view. */
+/** The cash drawer forms. They replace the payment methods, so the basket or order stays visible. */
 export function DrawerQuestion() {
   const question = useDrawerQuestion(state => state.question)
   const venue = useDrawers()
-  // A sale that waits must not be sent after the cashier was on another screen.
+  // A pending sale must not be submitted after the cashier has left this screen.
   useEffect(() => leave, [])
   if (!question || !venue) return null
   return (
@@ -41,7 +41,7 @@ export function DrawerQuestion() {
   )
 }
 
-/** The cashier has gone on selling. A sale that waited must not be sent for another basket. */
+/** Closes the prompt if the cashier carries on selling, so that a pending sale is not submitted for a different basket. */
 function LeaveOnChange({ question }: { question: Question }) {
   const { totalMinor, ticketCount } = useBill()
   const now = [
@@ -59,7 +59,7 @@ function LeaveOnChange({ question }: { question: Question }) {
   return null
 }
 
-/** Looking for the papers takes a while, so the sale is not sent by itself afterwards. */
+/** Finding the printed documents takes a while, so the sale is not resubmitted automatically afterwards. */
 function AskPaper({ tills }: { tills: string[] | undefined }) {
   useEffect(() => {
     if (!tills) leave()

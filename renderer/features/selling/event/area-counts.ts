@@ -25,7 +25,7 @@ export function placesIn(areas: readonly Pick<InventoryArea, 'states'>[], ...sta
   )
 }
 
-/** Returns a function that counts the free places which one of these ticket types sells. */
+/** Returns a function that counts the available places sold by any of these ticket types. */
 export function leftCounter(plan: SeatPlan, types: readonly TicketType[]) {
   const zones = types.flatMap(({ sells }) => (sells.by === 'zones' ? sells.zones : []))
   const wholeAreas = types.flatMap(({ sells }) => (sells.by === 'area' ? sells.areaId : []))

@@ -22,7 +22,7 @@ export function BestGroups({ chosen, onTaken }: { chosen: TicketOffer; onTaken: 
   const own = useDesk(state => state.group)
   const [size, setSize] = useState(() => Math.max(2, groupSize()))
   const [wheelchairs, setWheelchairs] = useState(() => own?.accessible ?? 0)
-  // If the party already has seats, leave out those and the ones it had before.
+  // If the party already has seats, exclude those and any it was offered earlier.
   const isParty = own?.ticketType === chosen.type.type && own.places.length === size
   const groups = useMemo(() => {
     const zones = chosen.type.sells.by === 'zones' ? chosen.type.sells.zones : []

@@ -37,7 +37,7 @@ function Shown({ inventory }: { inventory: InventoryFacts }) {
         <EventHead inventory={inventory} />
         {hasSeats ? <SeatedEvent inventory={inventory} /> : <TicketTypes inventory={inventory} />}
       </section>
-      {/* In a narrow window the keys also take the room below the list of events, and so stay in one row. */}
+      {/* In a narrow window, the keys extend below the event list so that they fit in one row. */}
       <div className="col-start-2 narrow:col-start-1 col-end-3 row-start-3 min-w-0">
         <KeyLine inventory={inventory} />
         <PriceKeys inventory={inventory} />

@@ -14,8 +14,8 @@ import { useTerminal } from '../../../stores/terminal'
 import { followOverdue, useOverdue } from './overdue'
 
 /**
- * Keeps `board` up to date with the venue, overlaid with the seats that this page holds, requests or awaits. Subscribes
- * to the stores directly, so a change goes from the feed to the canvas without React.
+ * Keeps `board` in sync with the inventory, overlaid with the seats that this page holds, has requested or is waiting
+ * for. Subscribes to the stores directly, so changes go from the feed to the canvas without React.
  */
 export function useLiveBoard(board: Board, eventId: string, offers: readonly TicketOffer[]): void {
   const zonesOnSale = useMemo(
@@ -50,7 +50,7 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
   }
 }
 
-/** What the board is to show now; undefined when another venue is on the screen already. */
+/** The board's current view, or undefined if another event is already displayed. */
 function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): OccupancyView | undefined {
   const state = useInventory.getState()
   if (state.status !== 'shown' || state.eventId !== eventId) return undefined
@@ -72,8 +72,8 @@ function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): OccupancyVie
 }
 
 /**
- * Places that this terminal holds but that are in none of its baskets, because the basket is just opening or closing.
- * Drawn as another till's, they would flicker at every click.
+ * Places that this terminal holds outside any basket, because a basket is just opening or closing. If drawn as held by
+ * another till, they would flicker on every click.
  */
 function betweenBaskets(eventId: string, areas: readonly InventoryArea[]): PlaceId[] {
   const terminalId = useTerminal.getState().welcome?.terminalId

@@ -40,7 +40,7 @@ export interface OfferChipsProps {
   seatOffers: readonly SeatOffer[]
 }
 
-/** A seated venue's offers, each with its colour, price and seats left. The price keys sell the pressed one. */
+/** A seated event's offers, each with its colour, price and remaining seats. The price keys sell the selected offer. */
 export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
   return (
     <fieldset
@@ -82,7 +82,7 @@ function SeatsChip(props: {
     return { capacity: sum('capacity'), left: sum('left') }
   }, [board, zones])
   const status = useBoard(board, () => placesAvailability(now()))
-  // Until the board has its seats, it counts none as left.
+  // The board reports zero seats left until its seats have loaded.
   const text = useCallback(
     () => (board.views.some(Boolean) ? counterText.left(now().left) : ''),
     [board, now],
@@ -97,7 +97,7 @@ function SeatsChip(props: {
   )
 }
 
-/** The chip for an offer of unnumbered places in a seated venue. */
+/** The chip for an offer of unnumbered places at a seated event. */
 function PlacesChip({ choice, offer }: { choice: EventSelection<InventoryFacts>; offer: TicketOffer }) {
   const places = usePlacesOf(offer.type)
   if (!places) return null
@@ -117,7 +117,7 @@ function OfferChip({
   offer: TicketOffer
   swatch?: string | undefined
   standing: ReturnType<typeof placesAvailability>
-  /** How many places are left, in words. */
+  /** A label showing how many places are left. */
   left: ReactNode
   /** For numbered seats: the zones that a click highlights on the map. */
   zones?: readonly string[]
@@ -126,7 +126,7 @@ function OfferChip({
   const isPressed = chosen?.type.type === offer.type.type
   const isLow = status === 'low'
   const chip = useRef<HTMLButtonElement>(null)
-  // A venue with many zones shows only a few rows of them.
+  // With many zones, only a few rows of chips are visible, so scroll the selected chip into view.
   useEffect(() => {
     if (isPressed) chip.current?.scrollIntoView({ block: 'nearest' })
   }, [isPressed])

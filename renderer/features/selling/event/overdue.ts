@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { OverduePlace } from '#shared/selling/contract'
 import { terminal } from '../../../transport'
 
-/** Places of the event on the screen whose reservation has expired. */
+/** The displayed event's places whose reservation has expired. */
 export const useOverdue = create<{ places: readonly OverduePlace[] }>(() => ({ places: [] }))
 
 /** No feed reports that a reservation has expired, so the page polls the terminal at this interval. */
@@ -12,7 +12,7 @@ const askEveryMs = 15_000
 export function followOverdue(eventId: string): () => void {
   let isOver = false
   const ask = async () => {
-    // On failure, keep the last known places. Another part of the screen reports why the till does not answer.
+    // On failure, keep the last known places. Another part of the screen reports why the till is unreachable.
     const answer = await terminal.selling.overdue({ eventId }).catch(() => undefined)
     if (answer && !isOver) useOverdue.setState({ places: answer.places })
   }

@@ -17,7 +17,7 @@ const offer = (type: string, zones: string[]): TicketOffer => ({
 })
 
 describe('seatOffersOf', () => {
-  it('puts zones that are sold as one ticket together', () => {
+  it('groups zones that share a ticket type', () => {
     const any = offer('any', ['A', 'B'])
     const best = offer('best', ['C'])
     expect(seatOffersOf(['B', 'C', 'A', 'unsold'], [any, best])).toEqual([

@@ -21,8 +21,8 @@ import { OfferChips } from './offer-chips'
 import { seatOffersOf } from './seat-offers'
 
 /**
- * A venue with numbered seats: its zones, map and legend. This component does not read seat states, so a changed seat
- * redraws only itself and its counts.
+ * An event with numbered seats: its zones, map and legend. This component does not read seat states, so a seat change
+ * redraws only that seat and its counts.
  */
 export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
   const { event, zones } = inventory
@@ -65,7 +65,7 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
     <>
       <OfferChips choice={choice} board={board} seatOffers={seatOffers} />
       <SeatMap
-        // The map remembers seats by their index, which means nothing in other sections.
+        // The map tracks seats by index, so remount it when the sections change.
         key={plan.areas.map(({ about }) => `${about.sectionId} ${about.version}`).join()}
         plan={plan}
         grid={grid}
@@ -80,7 +80,7 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
   )
 }
 
-/** The shown venue's plan, grid index and board. They stay the same objects until the next snapshot. */
+/** The displayed event's plan, grid index and board. The objects are stable until the next snapshot. */
 function usePlan() {
   const plan = useSeatPlan()
   return useMemo(() => ({ plan, grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])

@@ -22,7 +22,7 @@ export interface TicketTypeCardProps {
   isChosen: boolean
 }
 
-/** One ticket type: its prices, what is left, and when it is chosen a stepper for each price. */
+/** One ticket type, with its prices and availability. When selected, it shows a stepper for each price. */
 export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardProps) {
   const { type, whyNot } = offer
   const places = usePlacesOf(type)

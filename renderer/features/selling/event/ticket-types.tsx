@@ -4,7 +4,7 @@ import { counterText } from '../../../ui/text'
 import { useChoice } from '../choice'
 import { TicketTypeCard } from './ticket-type-card'
 
-/** A venue of general admission: its ticket types, with what is left of each. */
+/** A general admission event's ticket types, with the availability of each. */
 export function TicketTypes({ inventory }: { inventory: InventoryFacts }) {
   const { offers, chosen } = useChoice(inventory)
   return (

@@ -3,7 +3,7 @@ import type { TicketType } from '#shared/events/event'
 import { placesOf } from '../../../sale/rules/offers'
 import { areasNow, useInventory } from '../../../stores/inventory'
 
-/** How many places a ticket type of general admission has and how many are left, as a hook; undefined for seats. */
+/** The capacity and remaining places of a general admission ticket type; undefined for numbered seats. */
 export function usePlacesOf(type: TicketType): ReturnType<typeof placesOf> {
   return useInventory(useShallow(() => placesOf(type, areasNow())))
 }

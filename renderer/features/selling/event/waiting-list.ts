@@ -2,7 +2,7 @@ import { navigate } from 'wouter/use-hash-location'
 import { useInventory } from '../../../stores/inventory'
 import { tonightPath, withForm } from '../../../ui/paths'
 
-/** Leads from the counter to the form that puts somebody on its event's waiting list. */
+/** Opens the form that adds a customer to the waiting list for the counter's current event. */
 export function openWaitingList(): void {
   const shown = useInventory.getState()
   if (shown.status === 'shown')

@@ -10,11 +10,11 @@ export function awaitChoice(): void {
   waiting = { choice, settle }
 }
 
-/** @param isMade whether an event was opened; false if none was found, or the user typed on or clicked elsewhere */
+/** @param isMade whether an event was opened; false if none was found, or the user kept typing or clicked elsewhere */
 export function choiceEnds(isMade: boolean): void {
   waiting?.settle(isMade)
   waiting = undefined
 }
 
-/** Resolves to whether the search opened an event. Keys pressed meanwhile are meant for that event. */
+/** Resolves to whether the search opened an event. Keys pressed in the meantime are meant for that event. */
 export const awaitedChoice = (): Promise<boolean> | undefined => waiting?.choice

@@ -13,17 +13,17 @@ const event = (eventId: string, name: string, time: string, more = {}) => ({
 })
 const tonight = event('1', 'The Salt Road', '19:30')
 
-it('has begun from its first minute on', () => {
+it('treats an event as begun from its start time', () => {
   expect(hasBegun(tonight, Date.parse(at('19:30')) - 1)).toBe(false)
   expect(hasBegun(tonight, Date.parse(at('19:30')))).toBe(true)
 })
 
-it('offers the next time the same show is on, however much comes before', () => {
+it('offers the next performance of the same show, however many events come first', () => {
   const events = [tonight, event('2', 'Night Freight', '22:00'), event('3', 'The Salt Road', '23:00')]
   expect(nextInstead(events, tonight, now)?.eventId).toBe('3')
 })
 
-it('offers the next event that is on sale where the show is over, sold out or cancelled', () => {
+it('offers the next event on sale if the show is over, sold out or cancelled', () => {
   const events = [
     event('0', 'Matinee', '19:00'),
     tonight,

@@ -9,7 +9,10 @@ interface BegunEventCandidate {
   left: number
 }
 
-/** Whether a customer who buys at `nowMs` is late. For an event with an end (a festival), only the end counts. */
+/**
+ * Whether a customer buying at `nowMs` is late. If the event has an end time (a festival, say), that is used instead of
+ * the start.
+ */
 export const hasBegun = ({ start, end = start }: Pick<BegunEventCandidate, 'start' | 'end'>, nowMs: number): boolean =>
   Date.parse(end) <= nowMs
 

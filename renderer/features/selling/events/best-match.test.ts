@@ -11,12 +11,12 @@ const row = (eventId: string): ListRow => ({ kind: 'event', day: '2026-11-20', e
 const nameOf = (eventId: string) => names[eventId]
 
 describe('bestMatch', () => {
-  it('is the soonest date of what matches best, not the first row', () => {
+  it('picks the earliest date of the best match, not the first row', () => {
     const rows = [row('butter'), row('wed'), row('thu')]
     expect(bestMatch(rows, ['thu', 'wed', 'butter'], nameOf)).toBe('wed')
   })
 
-  it('leaves out what is not on the list', () => {
+  it('ignores events that are not listed', () => {
     expect(bestMatch([row('butter')], ['thu', 'butter'], nameOf)).toBe('butter')
     expect(bestMatch([], ['thu'], nameOf)).toBeUndefined()
   })

@@ -4,7 +4,7 @@ import { rowsByDay } from './days'
 const at = (eventId: string, start: string) => ({ eventId, start })
 
 describe('rowsByDay', () => {
-  it('heads each day of the venue once, whatever day UTC has', () => {
+  it('adds one heading per day in the venue’s time zone, regardless of the UTC date', () => {
     const rows = rowsByDay(
       [
         at('evening', '2026-11-20T18:30:00Z'),

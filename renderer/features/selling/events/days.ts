@@ -1,6 +1,6 @@
 import { dayKey } from '../../../ui/dates'
 
-/** A line of the events list: the heading of a day, or an event of that day. `start` is an instant of the day. */
+/** A row in the event list: a day heading or an event. `start` is a timestamp within that day. */
 export type ListRow =
   | { kind: 'day'; day: string; start: string }
   | { kind: 'event'; day: string; eventId: string }

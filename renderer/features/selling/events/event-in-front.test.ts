@@ -16,16 +16,16 @@ test.each([
   ['18:29', '18:00'],
   ['18:30', '19:30'],
   ['22:59', '22:30'],
-])('at %s it is the one of %s', (clock, start) => {
+])('at %s, picks the event at %s', (clock, start) => {
   expect(eventInFront(evening, now(clock))?.start).toBe(at(start))
 })
 
-test('what cannot be sold is passed over', () => {
+test('skips events that cannot be sold', () => {
   const events = [listed('18:00', { left: 0 }), listed('19:30', { status: 'cancelled' }), listed('22:30')]
   expect(eventInFront(events, now('17:00'))?.start).toBe(at('22:30'))
 })
 
-test('nothing is opened when nothing can be sold any more', () => {
+test('opens nothing when no event is left to sell', () => {
   expect(eventInFront(evening, now('23:00'))).toBeUndefined()
   expect(eventInFront([], now('12:00'))).toBeUndefined()
 })

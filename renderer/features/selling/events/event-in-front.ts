@@ -9,8 +9,8 @@ interface FrontEventCandidate {
 const lateComersMs = 30 * 60_000
 
 /**
- * The event to open by default: the first on sale with places left whose start is less than `lateComersMs` in the past,
- * if any. `events` are sorted by start.
+ * The event to open by default: the first that is on sale, has places left and is upcoming or started less than
+ * `lateComersMs` ago. `events` are sorted by start.
  */
 export function eventInFront<E extends FrontEventCandidate>(events: readonly E[], nowMs: number): E | undefined {
   return events.find(

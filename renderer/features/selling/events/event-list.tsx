@@ -17,7 +17,7 @@ export interface EventListProps {
   onChoose: (eventId: string) => void
 }
 
-/** Row heights on a usual screen; the virtual list relies on them. */
+/** Row heights on a standard screen; the virtual list relies on them. */
 const dayHeight = 32
 const eventHeight = 48
 const minuteMs = 60_000

@@ -17,10 +17,10 @@ export interface EventRowProps {
   onChoose: (eventId: string) => void
 }
 
-/** The id of an event's row in the document. */
+/** The DOM id of an event's row. */
 export const optionId = (eventId: string) => `event-${eventId}`
 
-/** One event of the list: when, what, how full. Follows its own event only, so that one sale redraws one row. */
+/** One row of the event list: time, name and occupancy. Subscribes only to its own event, so that a sale redraws only one row. */
 export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, onChoose }: EventRowProps) {
   const stored = useEvent(eventId)
   const timeZone = useTimeZone()

@@ -17,7 +17,7 @@ import { useEventSearch } from './use-event-search'
 import { useListCursor } from './use-list-cursor'
 
 const listId = 'counter-events'
-/** Past events drop off the list; it checks the clock at this interval. */
+/** How often the list checks for past events to remove. */
 const lookEveryMs = 15 * 60_000
 
 /** Every event that can still be sold, by day; search, chips and arrow keys narrow it down. */
@@ -33,7 +33,7 @@ export function EventsPanel({
   const [onlyWithSeats, setOnlyWithSeats] = useState(false)
   const { found, isSettled } = useEventSearch(text)
   const rows = useRows(found, text, onlyWithSeats)
-  // A search ends with its customer.
+  // Clear the search when the customer's sale ends.
   useEffect(
     () =>
       useTill.subscribe(
@@ -46,7 +46,7 @@ export function EventsPanel({
   const known = useEvents(state => state.known)
   const choose = (eventId: string) => {
     onChoose(eventId)
-    // The keyboard goes back to selling.
+    // Drop the focus, so that the next keys sell.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   }
   const nameOf = (eventId: string) => useEvents.getState().byId.get(eventId)?.name
@@ -139,7 +139,7 @@ function useRows(found: readonly string[] | undefined, text: string, onlyWithSea
   const now = useNow(lookEveryMs)
   return useMemo(() => {
     const { byId } = useEvents.getState()
-    // Where a title has all the words, events that only mention them are left out.
+    // If any title matches all the words, exclude events that match only elsewhere.
     const byTitle = found?.filter(id => answersTo(text, named(byId.get(id)?.name ?? '')))
     const matching = found && new Set(byTitle?.length ? byTitle : found)
     const shown = ids.flatMap(id => {

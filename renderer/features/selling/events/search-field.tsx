@@ -5,7 +5,7 @@ import { Kbd } from '../../../ui/kbd'
 import { counterText } from '../../../ui/text'
 import { optionId } from './event-row'
 
-/** Where `/` puts the focus. */
+/** The id of the field that `/` focuses. */
 export const searchFieldId = 'counter-search'
 
 export interface SearchFieldProps {
@@ -13,14 +13,14 @@ export interface SearchFieldProps {
   onText: (text: string) => void
   /** Undefined while no event is listed. */
   listId: string | undefined
-  /** The event the arrow keys are on. */
+  /** The event under the keyboard cursor. */
   activeId: string | undefined
   onKeyDown: (event: KeyboardEvent) => void
   onFocus: () => void
   onBlur: () => void
 }
 
-/** Finds events; the arrow keys and Enter work in the list below while the text is typed. */
+/** The event search field. The arrow keys and Enter control the list below while it has focus. */
 export function SearchField({ text, onText, listId, activeId, ...on }: SearchFieldProps) {
   return (
     <div className="relative m-3 mb-2">
@@ -53,7 +53,7 @@ export function SearchField({ text, onText, listId, activeId, ...on }: SearchFie
           } else on.onKeyDown(event)
         }}
         onFocus={event => {
-          // The next search replaces the one before.
+          // Select the text, so that typing replaces the previous search.
           event.target.select()
           on.onFocus()
         }}

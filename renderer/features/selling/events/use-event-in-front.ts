@@ -5,8 +5,8 @@ import { useEvents } from '../../../stores/events'
 import { eventInFront } from './event-in-front'
 
 /**
- * Opens an event when the URL names none, so that the price keys work at once: the event that the counter showed last,
- * else the next one on sale. An exchange that has waited for its turn opens its own event.
+ * Opens an event when the URL has none, so that the price keys work immediately: the event that the counter showed last,
+ * or else the next one on sale. A deferred exchange opens its own event.
  */
 export function useEventInFront(eventId: string | undefined, onOpen: (eventId: string) => void): void {
   const known = useEvents(state => state.known)
@@ -39,11 +39,11 @@ useExchange.subscribe((now, was) => {
   if (now.exchange && !was.exchange) beforeExchange ??= before()
 })
 
-/** Other screens show venues too, so the venue on the screen may not be the counter's. */
+/** Other screens also load inventories, so the one currently loaded may not be the counter's. */
 let shownLast: string | undefined
 const before = () => ifKnown(shownLast)
 
-/** The next cashier begins with the next event on sale. */
+/** Makes the next cashier start with the next event on sale. */
 export function forgetEventInFront(): void {
   shownLast = undefined
 }

@@ -6,13 +6,13 @@ import { pause, terminal } from '../../../transport'
 const debounceMs = 120
 
 export interface EventSearch {
-  /** The ids of the events that match, best first; undefined while nothing is searched for. */
+  /** The ids of the matching events, best first; undefined when there is no search. */
   found: readonly string[] | undefined
-  /** Whether `found` belongs to the text as it is now, and not to the one before. */
+  /** Whether `found` is for the current text rather than an earlier search. */
   isSettled: boolean
 }
 
-/** Searches events as `text` is typed. The old results stay until the newest text is answered, to avoid flicker. */
+/** Searches events as `text` is typed. Keeps the old results until the latest ones arrive, to avoid flicker. */
 export function useEventSearch(text: string): EventSearch {
   const [answer, setAnswer] = useState<{ text: string; found: readonly string[] }>()
   const wanted = text.trim()

@@ -26,7 +26,7 @@ export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: bo
       ? exchangeText.changeDue
       : back.length === 0 && (differenceMinor === 0 ? exchangeText.even : exchangeText.paidExact)
   const title = isReserved ? exchangeText.reservation.done : exchangeText.done(tickets)
-  // Cash is large, like a sale's change: the cashier says it aloud and counts it out.
+  // The cash amount is shown in large type, like a sale's change, because the cashier says it aloud and counts it out.
   const isLarge = useIsFresh(done)
   if (hasNext)
     return (
@@ -65,7 +65,7 @@ export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: bo
   )
 }
 
-/** Says why an exchange was not made, and which cash the cashier still holds for it. */
+/** Shows why an exchange failed, and any cash the cashier is still holding for it. */
 export function StoppedStrip({ stopped, hasNext }: { stopped: Stopped; hasNext: boolean }) {
   const { orderId, number, why, inHand } = stopped
   const cashBack = inHand && exchangeText.cashBack(formatMoney(inHand.amountMinor, inHand.currency))
@@ -123,7 +123,7 @@ function EndStrip(props: {
   )
 }
 
-/** An exchange whose answer was lost: what is known, what is being done, and the one thing to do meanwhile. */
+/** Shown when an exchange's response is lost: the known facts, the progress of the check, and what to do in the meantime. */
 export function ExchangeChecking(call: { id: string; sentAt: number }) {
   return (
     <div className="shrink-0 p-3">

@@ -16,7 +16,7 @@ import { showPanel, useTender } from '../tender/tender-store'
 import { leaveExchange } from '.'
 import { GivesBack } from './gives-back'
 
-/** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device or declined. */
+/** The tender's extra states during an exchange: nothing to pay, a refund due, or a card pending or declined. */
 export function ExchangeTender({ bill }: { bill: Bill }) {
   const exchange = useExchange(state => state.exchange)
   if (!exchange?.order) return null
@@ -31,7 +31,7 @@ export function ExchangeTender({ bill }: { bill: Bill }) {
   return <GivesBack exchange={exchange} bill={bill} />
 }
 
-/** The sums of an exchange above its total. */
+/** An exchange's subtotals, shown above its total. */
 export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
   const { exchange, ticketsMinor, ticketCount, totalMinor } = bill
   const agency = useExchange(state => state.exchange?.order?.elsewhere?.agency)
@@ -148,7 +148,7 @@ function Charged({ settlement, currency }: { settlement: ExchangeSettlement; cur
   const { card, keys } = exchangeText
   const again = () => void exchanging.charged()
   useOwnKeys({ Enter: again }, true)
-  // A terminal that the till drives gives the money back from the strip, so nobody must do it by hand.
+  // An integrated card terminal is refunded from the strip, so the cashier must not also refund it manually.
   const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
   return (
     <CardFrame

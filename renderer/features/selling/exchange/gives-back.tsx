@@ -16,11 +16,11 @@ import { wayBackOf } from './words'
 
 const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
-/** The tender of an exchange for which the customer pays nothing, or gets money back. */
+/** The tender for an exchange in which the customer pays nothing or gets a refund. */
 export function GivesBack({ exchange, bill }: { exchange: ExchangeInProgress; bill: Bill }) {
   const isFree = useTill(state => state.sale.step === 'open')
   const isHolding = useTill(state => state.underWay > 0)
-  // A notice's offer has priority for Enter.
+  // A notice's offer takes priority for Enter.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const asksForCode = useTender(({ panel }) => panel === 'gift')
   const canSell = useSelling().is === 'possible'
@@ -73,15 +73,15 @@ export function GivesBack({ exchange, bill }: { exchange: ExchangeInProgress; bi
   )
 }
 
-/** Asks for the gift card that gets the difference. */
+/** Asks which gift card to credit with the difference. */
 function OntoGiftCard({ isOff, isSending }: { isOff: boolean; isSending: boolean }) {
   const [typed, setTyped] = useState('')
   const code = typed.trim()
-  // The question of which way has its answer.
+  // The refund method has been chosen, so dismiss the prompt.
   useEffect(() => notify(undefined), [])
   const giveBack = (event: FormEvent) => {
     event.preventDefault()
-    // This form has Enter, so it answers the question about too few tickets.
+    // This form handles Enter, so it also confirms the warning about too few tickets.
     const isAnswer = useNotice.getState().notice?.remedy?.does === 'settle-exchange'
     if (code !== '' && !isOff) settleExchange({ to: { method: 'gift', code } }, isAnswer)
   }

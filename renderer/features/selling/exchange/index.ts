@@ -10,10 +10,10 @@ import { exchangeText } from '../../../ui/text'
 import { clearDigits } from '../desk'
 import { checkTerms } from '../prices/terms-met'
 
-/** The exchange that this counter works on at this moment. */
+/** The exchange currently in progress at this counter. */
 export const exchangeNow = (): ExchangeInProgress | undefined => exchangeInForce(useExchange.getState())
 
-/** The same as a hook. */
+/** `exchangeNow` as a hook. */
 export const useExchangeNow = (): ExchangeInProgress | undefined => useExchange(exchangeInForce)
 
 /** Asks once before exchanging for fewer tickets: a slip of the finger would lose a customer's seat. */
@@ -30,7 +30,7 @@ function isMeant(again: () => void): boolean {
   return false
 }
 
-/** Makes the exchange with the given payments or refund method. */
+/** Completes the exchange with the given payments or refund method. */
 export function settleExchange(settlement: Partial<ExchangeSettlement>, isSure = false): void {
   const exchange = exchangeNow()
   if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
@@ -40,7 +40,7 @@ export function settleExchange(settlement: Partial<ExchangeSettlement>, isSure =
   if (exchange.isReserved) keysWaitFor(settled.then(() => exchangeNow() === undefined))
 }
 
-/** Makes the exchange, with the difference paid in cash. */
+/** Completes the exchange, with the difference paid in cash. */
 export function exchangeForCash(tenderedMinor: number): void {
   const { totalMinor: amountMinor, currency } = currentBill()
   if (tenderedMinor >= inCash(amountMinor, currency))
@@ -54,13 +54,13 @@ export function exchangeByCard(): void {
   else settleExchange({ to: { method: 'card' } })
 }
 
-/** Whether money goes back, and nobody here knows how it came. */
+/** Whether a refund is due and the original payment method is unknown. */
 export function mustChooseWayBack(): boolean {
   const { order } = exchangeNow() ?? {}
   return order !== undefined && wasPaidElsewhere(order) && currentBill().totalMinor < 0
 }
 
-/** Makes an exchange with nothing due. The difference goes back the way it came, if that is known. */
+/** Completes an exchange with nothing to pay. Any difference is refunded to the original payment method, if known. */
 export function exchangeAndGiveBack(): void {
   if (!mustChooseWayBack()) {
     settleExchange({})
@@ -74,7 +74,7 @@ export function exchangeAndGiveBack(): void {
   })
 }
 
-/** Leaves the exchange for the order's page, unless the counter shows cash to give back. */
+/** Leaves the exchange and opens the order's page, unless the counter is showing cash to return. */
 export function leaveExchange(): void {
   const { exchange } = useExchange.getState()
   if (!exchange) return
@@ -82,7 +82,7 @@ export function leaveExchange(): void {
   if (!useExchange.getState().exchange && !exchange.inHand) navigate(orderPath(exchange.orderId))
 }
 
-/** The price types of the old tickets that have no new one yet. */
+/** The price types of the old tickets that have no replacement yet. */
 export function stillWantedNow(): string[] {
   const { exchange, groups } = currentBill()
   const taken = groups.flatMap(({ lines }) =>

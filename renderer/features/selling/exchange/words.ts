@@ -11,14 +11,17 @@ export function sumName({ totalMinor, ticketCount, exchange }: Bill): string {
   return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue
 }
 
-/** The one way by which the difference goes back, and its sum. No method: the order was paid in several ways, or elsewhere. */
+/**
+ * The refund method and amount for the difference. The method is undefined if the order was paid in several ways, or
+ * outside this system.
+ */
 export function wayBackOf({ totalMinor, currency = '' }: Bill) {
   const [first, second] = waysBack(exchangeNow()?.order ?? { payments: [], refunds: [] }, -totalMinor)
   const method = second || mustChooseWayBack() ? undefined : first?.to.method
   return { method, minor: method === 'cash' ? inCash(-totalMinor, currency) : -totalMinor }
 }
 
-/** What Enter does where nothing is due. */
+/** The label for Enter when there is nothing to pay. */
 export function whatExchangeDoes(bill: Bill): string {
   if (bill.exchange?.reservedMinor !== undefined) return exchangeText.reservation.does
   if (bill.totalMinor === 0) return exchangeText.exchangeNow

@@ -13,7 +13,7 @@ import { canChange } from '../acts'
 import { closeTool, toggleTool } from '../basket/basket-tool'
 import { clearDigits, useDesk } from '../desk'
 
-/** Adds an article, as many times as the digits say that were typed before anything else was chosen. */
+/** Adds a merchandise item. Digits typed while the basket is empty give the quantity. */
 export function addArticle(article: Omit<GoodsItem, 'kind'>): void {
   const { typed } = useDesk.getState()
   const isCount = currentBill().itemCount === 0 && /^[1-9]\d{0,2}$/.test(typed)
@@ -21,7 +21,7 @@ export function addArticle(article: Omit<GoodsItem, 'kind'>): void {
   addGoods(Array(isCount ? Number(typed) : 1).fill({ ...article, kind: 'article' }))
 }
 
-/** Adds a donation. A large one may be a slip, so the till asks first. */
+/** Adds a donation. A large amount may be a typo, so the till asks for confirmation. */
 export function donate(piece: GoodsItem, correct = () => toggleTool('donation')): void {
   const { priceMinor, currency, changeOfMinor = priceMinor } = piece
   closeTool()
@@ -33,15 +33,15 @@ export function donate(piece: GoodsItem, correct = () => toggleTool('donation'))
   )
 }
 
-/** The change for the cash that is typed, if the guest can leave it. With it, the total is that cash to the cent. */
+/** The change from the typed cash, if the customer can donate it. Donating it makes the total exactly equal to that cash. */
 export function changeToKeep(typed: string, { totalMinor, currency = '', exchange }: Bill): number {
   const isPossible = !exchange && useTerminal.getState().welcome?.goods?.takesDonations
   return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0
 }
 
 /**
- * Makes the change for the typed cash a donation; at an empty basket, that is all of it. Other cash replaces the change that was
- * kept before. Without any, it asks for a sum.
+ * Donates the change from the typed cash, or the whole amount if the basket is empty. A new cash amount replaces any
+ * change donated earlier. If there is no change, asks for an amount.
  */
 export function keepChange(): void {
   const { typed } = useDesk.getState()
@@ -54,7 +54,7 @@ export function keepChange(): void {
     toggleTool('donation')
     return
   }
-  // The total is that cash now, and the next digit begins a new number.
+  // The total now equals the cash, so the next digit starts a new number.
   clearDigits()
   donate({ kind: 'donation', priceMinor, currency, changeOfMinor: typedMinor(typed, currency) }, clearDigits)
 }
@@ -74,7 +74,7 @@ export function addGoods(more: readonly GoodsItem[]): void {
   }
 }
 
-/** Takes one piece out of the basket: the last one, unless another is named. */
+/** Removes one item from the basket, by default the last. */
 export function takeGoodsAway(piece = useTill.getState().goods.at(-1)): void {
   const { goods } = useTill.getState()
   if (piece && canChange()) useTill.setState({ goods: goods.toSpliced(goods.lastIndexOf(piece), 1) })

@@ -7,10 +7,10 @@ import { typedDonation } from './typed-donation'
 
 const text = basketText.goods
 
-/** A donation of any sum for the basket. */
+/** Adds a donation of any amount to the basket. */
 export function DonationForm({ currency }: { currency: string }) {
   const [isWrong, setWrong] = useState(false)
-  // Digits that left no change may be the cash or the donation, so the cashier says which.
+  // Digits that leave no change could be either the cash or the donation, so let the cashier decide.
   const [dropped] = useState(() => useDesk.getState().typed)
   useEffect(clearDigits, [])
   return (

@@ -20,7 +20,7 @@ import { addGoods } from './acts'
 
 const text = basketText.goods
 
-/** A gift card for the basket: its sum, and its code if it is pre-printed. Otherwise the till draws a code. */
+/** Adds a gift card to the basket, with its amount and, if pre-printed, its code. Otherwise the till generates a code. */
 export function GiftSaleForm({ currency }: { currency: string }) {
   const [amount, setAmount] = useState('')
   const [typedCode, setCode] = useState('')
@@ -86,8 +86,8 @@ export function GiftSaleForm({ currency }: { currency: string }) {
 }
 
 /**
- * A pre-printed code as the venue spells it. The sale checks it again.
- * @throws Refusal `CODE_TAKEN` if it is in the basket already, or belongs to a card that is in use
+ * Returns the canonical form of a pre-printed code. The sale validates it again.
+ * @throws Refusal `CODE_TAKEN` if the code is already in the basket, or belongs to a card that is in use
  */
 async function freeCode(code: string): Promise<string> {
   const known = await terminal.codes.gift({ code }).catch((failure: unknown) => {

@@ -5,7 +5,7 @@ import { basketText } from '../../../ui/text'
 import { toggleTool } from '../basket/basket-tool'
 import { keyOf } from '../keys/keys'
 
-/** Opens the list of articles and gift cards, in a venue that can sell them. */
+/** Opens the list of merchandise and gift cards, if the venue can sell them. */
 export function GoodsButton() {
   if (!useTerminal(state => state.welcome?.goods?.isRaised)) return null
   return (

@@ -18,7 +18,7 @@ import { GiftSaleForm } from './gift-sale-form'
 const text = basketText.goods
 const digits = [...'123456789']
 
-/** What the venue sells beside tickets. A digit adds an article, and the gift card's key begins a gift card. */
+/** Lists the goods sold alongside tickets. A digit adds a merchandise item, and the gift card key starts a gift card sale. */
 export function GoodsList() {
   const onSale = useTerminal(state => state.welcome?.goods)
   const [isGift, setGift] = useState(false)

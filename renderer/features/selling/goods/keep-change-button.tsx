@@ -6,7 +6,7 @@ import { useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
 import { changeToKeep, keepChange } from './acts'
 
-/** Offers to make the change a donation, while more cash is typed than the bill needs. */
+/** Offers to donate the change when the typed cash exceeds the total. */
 export function KeepChangeButton({ bill }: { bill: Bill }) {
   if (useDesk(({ typed }) => changeToKeep(typed, bill)) === 0) return null
   return (

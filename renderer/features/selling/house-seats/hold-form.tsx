@@ -22,14 +22,17 @@ interface HoldFormProps {
   ref: Ref<HTMLFormElement>
   rules: HoldRules
   event: Pick<Event, 'start' | 'end'>
-  /** The terms of places that are held already. */
+  /** The current terms, if the places are already held. */
   before?: BlockWhy | undefined
   busy: boolean
   hasFocus: boolean
   onHold(terms: BlockTerms, isInRun: boolean): unknown
 }
 
-/** The terms of a hold. A kind's letter and Enter are enough; Shift+Enter holds the whole run. */
+/**
+ * The form for a hold's terms. Typing the hold type's letter and Enter is enough; Shift+Enter holds the seats for the
+ * whole run.
+ */
 export function HoldForm({
   ref,
   rules,

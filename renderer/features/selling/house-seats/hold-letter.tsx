@@ -1,6 +1,6 @@
 import type { HoldRule } from '#shared/house-seats/rules'
 
-/** A kind of hold as the map draws it. */
+/** A hold type's letter, as drawn on the map. */
 export function HoldLetter({ rule }: { rule: Pick<HoldRule, 'letter' | 'colour'> | undefined }) {
   return (
     <span

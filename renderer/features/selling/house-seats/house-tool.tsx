@@ -17,7 +17,7 @@ import { toldOfRun } from './in-run'
 
 const text = laterText.houseSeatsText
 
-/** Holds the basket's places for the venue. */
+/** Turns the basket's places into house seats. */
 export function HouseTool() {
   useHelpTopic('counter/house-seats')
   const rules = useInventory(now => (now.status === 'shown' && now.inventory.holdRules) || usualHoldRules)

@@ -9,8 +9,8 @@ const text = laterText.houseSeatsText
 const seatsNamed = 12
 
 /**
- * Says what a step did in the rest of the run, or why it stopped.
- * @param count how many places it reached in the open performance
+ * Reports the result of a step for the rest of the run, or why it stopped.
+ * @param count the number of places affected in the current performance
  */
 export async function toldOfRun(
   step: Promise<InRun>,

@@ -36,7 +36,7 @@ function paying() {
   return { till, sold, ...hand(() => awaitedSale(till)) }
 }
 
-it('keeps what is done for the next customer until the sale before is confirmed, and then does it in order', async () => {
+it('queues input for the next customer until the previous sale is confirmed, then replays it in order', async () => {
   const { done, press, sold } = paying()
   press('F1', 'F1', 'Ctrl+Enter', ...'Zimmermann')
   expect(done).toEqual([])
@@ -46,7 +46,7 @@ it('keeps what is done for the next customer until the sale before is confirmed,
   expect(done).toHaveLength(14)
 })
 
-it('forgets it and says so when the sale was not made', async () => {
+it('discards queued input and reports it when the sale fails', async () => {
   const { till, done, press, onForgotten } = paying()
   press('F1', 'Enter')
   till.setState({ sale: openSale })
@@ -55,7 +55,7 @@ it('forgets it and says so when the sale was not made', async () => {
   expect(onForgotten).toHaveBeenCalledOnce()
 })
 
-it('waits again where one act leads to another answer', async () => {
+it('waits again if a replayed action starts another request', async () => {
   const answers: ((isMeant: boolean) => void)[] = []
   let asked: Promise<boolean> | undefined
   const ask = () => {
@@ -76,14 +76,14 @@ it('waits again where one act leads to another answer', async () => {
   expect(done).toEqual(['F1'])
 })
 
-it('does not carry out what came much later than it was meant', async () => {
+it('discards input that has been queued for too long', async () => {
   const { done, press, onForgotten } = hand(() => new Promise(() => {}), 5)
   press('F1')
   await vi.waitFor(() => expect(onForgotten).toHaveBeenCalledOnce())
   expect(done).toEqual([])
 })
 
-it('lets what comes in one turn wait until the screen shows what was done before it', async () => {
+it('defers keys that arrive in the same tick until the earlier ones have rendered', async () => {
   const { done, press } = hand(() => undefined)
   press('I', 'a', 'b')
   expect(done).toEqual(['I'])
@@ -91,7 +91,7 @@ it('lets what comes in one turn wait until the screen shows what was done before
   expect(done).toEqual(['I', 'a', 'b'])
 })
 
-it('keeps the keys for an event that was just chosen until its places are there', async () => {
+it('queues keys for a newly chosen event until its places have loaded', async () => {
   const { done, press, onForgotten } = hand(awaitedInventory)
   useInventory.setState({ status: 'loading', eventId: 'salt-road' }, true)
   press('F1', 'F1', 'Enter')
@@ -105,7 +105,7 @@ it('keeps the keys for an event that was just chosen until its places are there'
 
   useInventory.setState({ status: 'loading', eventId: 'night-freight' }, true)
   press('F1')
-  // Another event was chosen meanwhile.
+  // Another event is chosen in the meantime.
   useInventory.setState({ status: 'loading', eventId: 'butter-road' }, true)
   await settled()
   expect(done).toHaveLength(3)
@@ -113,7 +113,7 @@ it('keeps the keys for an event that was just chosen until its places are there'
   useInventory.setState({ status: 'none' }, true)
 })
 
-it('keeps the keys after a sign-in until the list has come, and the places of the event that opens', async () => {
+it('queues keys after sign-in until the event list and the opened event’s places have loaded', async () => {
   const { done, press } = hand(awaitedInventory)
   useEvents.setState(noEvents)
   press('F1')
@@ -129,7 +129,7 @@ it('keeps the keys after a sign-in until the list has come, and the places of th
   useInventory.setState({ status: 'none' }, true)
 })
 
-it('lets the keys after a sign-in go on when nothing is on sale', async () => {
+it('releases queued keys after sign-in when nothing is on sale', async () => {
   const { done, press } = hand(awaitedInventory)
   useEvents.setState(noEvents)
   press('/')

@@ -4,7 +4,7 @@ import { useInventory } from '../../../stores/inventory'
 
 /* Results that the next keys may have to wait for. Each promise resolves to whether the waiting keys still apply. */
 
-/** Waits for the outcome of the payment in progress. Keys pressed meanwhile are for the next customer. */
+/** Waits for the outcome of the payment in progress. Keys pressed in the meantime are for the next customer. */
 export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Promise<boolean> | undefined {
   const { lastSale: before } = till.getState()
   const isOnItsWay = () => ['paying', 'settling'].includes(till.getState().sale.step)
@@ -16,7 +16,7 @@ export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Pr
   })
 }
 
-/** Waits for the places and prices of the event that was just chosen. Keys pressed meanwhile are for that event. */
+/** Waits for the places and prices of the newly chosen event. Keys pressed in the meantime are for that event. */
 export function awaitedInventory(): Promise<boolean> | undefined {
   const { getState } = useInventory
   const chosen = getState()
@@ -28,7 +28,7 @@ export function awaitedInventory(): Promise<boolean> | undefined {
   })
 }
 
-/** Just after a sign-in: waits for the list of events, and then for the event that the counter opens by itself. */
+/** Just after sign-in, waits for the event list and then for the event that the counter opens automatically. */
 function awaitedList(): Promise<boolean> | undefined {
   const isKnown = () => useEvents.getState().known
   if (isKnown()) return undefined

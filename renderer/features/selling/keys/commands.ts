@@ -51,7 +51,7 @@ import { type KeyCommand, rowOf } from './keys'
 import { isSaid, type ExplainedNeed, unmetOf } from './needs'
 import type { KeyContext } from './situation'
 
-/** What each command of the table does. */
+/** The action for each command in the key table. */
 const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
   price: ({ at }) => pressPrice(at, false),
   takeAway: ({ at }) => pressPrice(at, true),
@@ -75,7 +75,7 @@ const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
   cashier: () => toggleOverlay('cashier'),
   keys: () => toggleOverlay('keys'),
   extend: () => void extendBasket(),
-  // After a season ticket the field is open already.
+  // The field is already open after a season ticket is added.
   buyer: () => useBasketTool.getState().tool === 'buyer' || toggleTool('buyer'),
   goods: () => toggleTool('goods'),
   donation: keepChange,
@@ -104,11 +104,11 @@ const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
   mail: mailLastPapers,
 }
 
-/** Runs `command`, or says why it cannot act now. */
+/** Runs `command`, or explains why it is unavailable. */
 export function carryOut(command: KeyCommand): void {
   const unmet = unmetOf(rowOf(command.does).needs, situationNow())
   if (unmet) noteIgnoredKey()
-  // After any other key, the next Enter is another one.
+  // Any other key clears the stray Enter warning, since the next Enter is then unrelated.
   const wasSlip = useNotice.getState().notice?.what === counterText.strayEnter.what
   if (wasSlip && command.does !== 'confirm' && command.does !== 'back') notify(undefined)
   if (!unmet) acts[command.does](command)
@@ -118,9 +118,9 @@ export function carryOut(command: KeyCommand): void {
 function sayWhyNot(need: ExplainedNeed): void {
   const { notice } = useNotice.getState()
   const why = counterText.keyNeeds[need]
-  // Digits before a refused price key must not become cash.
+  // Digits typed before a rejected price key must not be taken as cash.
   if (need === 'answer') clearDigits()
-  // An open question stays.
+  // Keep any pending prompt on the screen.
   const isQuestion = notice?.remedy !== undefined || notice?.others !== undefined
   notify(isQuestion ? { ...notice, next: why } : { tone: 'warn', what: why, next: '' })
 }
@@ -181,7 +181,7 @@ export function openNextPerformance(): void {
   if (next) navigate(counterPath(next.eventId), { replace: true })
 }
 
-/** Handles arrow keys that no control took: focuses the seat map, or else chooses another ticket type. */
+/** Handles arrow keys that no control consumed: focuses the seat map, or else selects another ticket type. */
 function move(key: string) {
   const map = document.getElementById(seatMapId)
   if (map) map.focus()

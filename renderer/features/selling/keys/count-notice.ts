@@ -5,8 +5,8 @@ import { counterText, formatMoney, named } from '../../../ui/text'
 import type { CountWarning } from './typed-count'
 
 /**
- * The notice for doubtful digits before a price key: says why they are no valid count, or asks whether they are a count.
- * Enter adds one ticket and treats the digits as cash, so nobody holds half a venue out of habit.
+ * The notice for questionable digits before a price key: explains why they are not a valid count, or asks whether they
+ * are one. Enter adds one ticket and treats the digits as cash, so that a habitual key press cannot hold half the house.
  */
 export function countNotice(
   meant: CountWarning,

@@ -16,8 +16,8 @@ import type { KeyCommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
 
 /*
- * Keeps the cashier's input in order and loses none. A key or click that depends on an answer from the cluster waits
- * for it. All later keys wait too, including text typed into a field.
+ * Keeps the cashier's input in order without losing any. A key or click that depends on a response from the cluster waits
+ * for it, as does all later input, including text typed into a field.
  */
 
 const typeAhead = createTypeAhead({
@@ -57,7 +57,7 @@ export function keepKeysInTurn(): () => void {
         pressAgain(event, 'type-ahead')
       },
     })
-    // This Enter will lead back to the reservation's page, and the keys behind it are for that page.
+    // This Enter returns to the reservation's page, so the keys queued after it are for that page.
     const isReserved = () => useExchange.getState().exchange?.isReserved === true
     if (isKept && event.key === 'Enter' && isReserved() && focusPlace(document.activeElement) === 'page')
       keysWaitFor(until(() => !isReserved(), useExchange).then(() => true))
@@ -82,7 +82,7 @@ const needNoBasket = new Set<KeyCommandName>([
   ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
 ])
 
-/** The seat map's list, which the keyboard moves through seat by seat. */
+/** The seat map's listbox, which is navigated seat by seat with the keyboard. */
 const walked = '[role="listbox"][aria-multiselectable]'
 
 function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {

@@ -3,7 +3,7 @@ import type { FocusPlace } from '../../../ui/focus-place'
 import { counterText } from '../../../ui/text'
 import type { Need } from './needs'
 
-/** The parts of the sheet of keys, in its order. */
+/** The sections of the keyboard shortcut sheet, in display order. */
 export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'drawer' | 'everywhere'
 
 export interface KeyRow {
@@ -19,13 +19,13 @@ export interface KeyRow {
   reach: Exclude<FocusPlace, 'apart'>
   /** Whether holding the key down repeats the command. */
   repeats?: boolean
-  /** Without one of these, the key says why it does nothing. */
+  /** The command's preconditions. If one is unmet, pressing the key shows the reason. */
   needs: readonly Need[]
   /** Whether the palette offers the command. Only for commands that need no further input. */
   inPalette?: boolean
 }
 
-/** A row of the table, by its command's name. A key with Alt works in a text field too. */
+/** Builds a table row from a command's name. Alt shortcuts also work in text fields. */
 const row = <Does extends keyof typeof counterText.commands>(
   does: Does,
   group: KeyGroup,
@@ -44,7 +44,7 @@ const row = <Does extends keyof typeof counterText.commands>(
 
 const prices = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 const [, ...laterPrices] = prices
-/** Keys, under the right hand, for a notice's further offers. Enter takes the main offer. */
+/** Right-hand keys for a notice's secondary offers. Enter accepts the main offer. */
 export const otherOfferKeys = ['Alt+J', 'Alt+K', 'Alt+L'] as const
 export const digits = ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9'] as const
 const inPalette = true
@@ -52,9 +52,9 @@ const repeats = true
 const ofSale = ['selling', 'noExchange', 'tickets', 'answer'] as const
 
 /**
- * Every key of the counter, once: what it does, in which words, and what it needs. The keyboard, the buttons, the sheet
- * of keys and the command palette all read this table; a new key is a row here, its words in each language, and an entry
- * in `commands.ts`.
+ * The single list of the counter's shortcuts, each with its command, label and preconditions. The keyboard handler,
+ * buttons, shortcut sheet and command palette all read this table. To add a key, add a row here, a label in each language
+ * and an entry in `commands.ts`.
  */
 export const keyTable = [
   row('price', 'sell', prices, ['selling', 'event', 'answer'], { shows: ['F1', '…', 'F8'] }),

@@ -3,7 +3,7 @@ import type { KeyContext } from './situation'
 
 const isEmpty = (now: KeyContext) => now.ticketCount === 0 && !now.hasGoods
 
-/** What a command may need. Each language says, under the same name, why a key does nothing without it. */
+/** Command preconditions. Each language has a message under the same name, shown when the precondition is unmet. */
 const needs = {
   event: now => now.inventory !== 'none',
   seats: now => now.inventory === 'seated',
@@ -31,7 +31,10 @@ const needs = {
   noTraining: () => !trainingId,
 } satisfies Record<string, (now: KeyContext) => boolean>
 
-/** Without these, the line under the venue or a banner says already why nothing is sold. */
+/**
+ * Preconditions that need no message, because the line below the seating plan or a banner already explains why selling is
+ * blocked.
+ */
 const evident = {
   open: now => now.sale === 'open',
   selling: now => now.canSell && now.sale === 'open',
@@ -40,7 +43,7 @@ const evident = {
 export type ExplainedNeed = keyof typeof needs
 export type Need = ExplainedNeed | keyof typeof evident
 
-/** The first of these needs that is not met. */
+/** The first unmet precondition. */
 export const unmetOf = (wanted: readonly Need[], now: KeyContext): Need | undefined =>
   wanted.find(need => !{ ...needs, ...evident }[need](now))
 

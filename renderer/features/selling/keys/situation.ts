@@ -2,40 +2,40 @@ import type { CurrentSale } from '../../../sale/payment/sale'
 
 /** The state that decides which commands are available. */
 export interface KeyContext {
-  /** The cluster takes sales. */
+  /** The cluster is accepting sales. */
   canSell: boolean
-  /** `open` unless a sale is being paid, checked or given back. */
+  /** `open` unless a sale is being paid, checked or refunded. */
   sale: CurrentSale['step']
-  /** In the basket, held or only picked. */
+  /** The number of tickets in the basket, whether held or only picked. */
   ticketCount: number
-  /** A numbered seat, or a standing place that is held already, is in the basket. */
+  /** The basket contains a numbered seat or a standing place that is already held. */
   hasHeldPlaces: boolean
-  /** Articles or gift cards are in the basket. */
+  /** The basket contains merchandise or gift cards. */
   hasGoods: boolean
   /** Something is held, so there is a basket. */
   hasBasket: boolean
   /** A part of a split payment has been entered. */
   hasParts: boolean
-  /** The message offers something beside what Enter does. */
+  /** The notice has secondary offers besides the one on Enter. */
   hasOffers: boolean
-  /** The message asks whether digits were a number of tickets. */
+  /** The notice is asking whether the typed digits were a ticket count. */
   isCountAsked: boolean
   hasLastSale: boolean
   isManager: boolean
   canUndo: boolean
   /** This page's last sale or exchange has documents to open. */
   hasPapers: boolean
-  /** A print job of an earlier sale, or an order from the foyer, waits for the cashier to print it. */
+  /** An earlier sale's print job, or a kiosk order, is waiting for the cashier to print it. */
   isUnprinted: boolean
-  /** Tickets of an order are being exchanged for what is in the basket. */
+  /** A reservation's tickets are being exchanged for those in the basket. */
   isChangingReservation?: boolean
   isExchanging: boolean
   /** A seat in the basket is chosen for a change of price type. */
   lineIsChosen: boolean
   /** The venue has more price types than there are function keys. */
   hasMorePrices: boolean
-  /** The event on the screen has begun, and another one can be offered. */
+  /** The displayed event has begun, and there is another event to offer. */
   hasNext: boolean
-  /** What the event on the screen sells: numbered seats (beside which there may be standing places), or none. */
+  /** The displayed event's layout: seated (possibly with standing areas), standing only, or `none` if there is no event. */
   inventory: 'none' | 'standing' | 'seated'
 }

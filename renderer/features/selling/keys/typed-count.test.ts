@@ -5,14 +5,14 @@ const empty = { totalMinor: 0, currency: undefined }
 const costing = (totalMinor: number) => ({ totalMinor, currency: 'EUR' })
 
 describe('digits before a price key', () => {
-  it('are a count where they cannot be anything else', () => {
+  it('are a count when unambiguous', () => {
     expect(typedCount('', costing(18_00))).toEqual({ means: 'count', count: 1 })
     expect(typedCount('3', empty)).toEqual({ means: 'count', count: 3 })
     expect(typedCount('20', empty)).toEqual({ means: 'count', count: 20 })
     expect(typedCount('3', costing(18_00))).toEqual({ means: 'count', count: 3 })
   })
 
-  it('are asked about above ten, and where they look like the cash for the basket', () => {
+  it('need confirmation above ten, or when they look like cash for the basket', () => {
     expect(typedCount('40', costing(90_00))).toEqual({ means: 'ask', count: 40 })
     expect(typedCount('50', costing(18_00))).toEqual({ means: 'ask', count: 50 })
     expect(typedCount('10', costing(8_00))).toEqual({ means: 'ask', count: 10 })
@@ -20,7 +20,7 @@ describe('digits before a price key', () => {
     expect(typedCount('9', costing(8_00))).toEqual({ means: 'count', count: 9 })
   })
 
-  it('are no count when there is none such', () => {
+  it('are not a count if they are zero, too large or a decimal', () => {
     expect(typedCount('0', empty)).toEqual({ means: 'none' })
     expect(typedCount('000', empty)).toEqual({ means: 'none' })
     expect(typedCount('101', empty)).toEqual({ means: 'too-many' })

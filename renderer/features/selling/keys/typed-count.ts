@@ -10,7 +10,7 @@ export type TypedCount = { means: 'count'; count: number } | { means: 'cash' } |
 /** Digits that cannot simply be used as a count. */
 export type CountWarning = { means: 'ask'; count: number } | { means: 'none' } | { means: 'too-many' }
 
-/** Beside something to pay, a larger count needs confirmation. */
+/** When there is an amount to pay, counts above this need confirmation. */
 export const mostUnasked = 10
 
 /** `basket`: the total on the screen, for which the customer may already have handed over cash. */
@@ -19,12 +19,12 @@ export function typedCount(
   basket: { totalMinor: number; currency: string | undefined },
 ): TypedCount {
   if (typed === '') return { means: 'count', count: 1 }
-  // Nobody counts tickets in cents.
+  // A number with decimals must be cash.
   if (!/^\d+$/.test(typed)) return { means: 'cash' }
   const count = Number(typed)
   if (count === 0) return { means: 'none' }
   if (count > mostAtOnce) return { means: 'too-many' }
-  // Where there is nothing to pay, digits are no cash.
+  // With nothing to pay, the digits cannot be cash.
   return basket.totalMinor > 0 && (count > mostUnasked || looksLikeCash(typed, basket))
     ? { means: 'ask', count }
     : { means: 'count', count }

@@ -9,7 +9,7 @@ import { commandOf } from './keys'
 /** The commands that enter tickets or cash. */
 const choosing = new Set<KeyCommandName>(['price', 'takeAway', 'type'])
 
-/** Listens to the keyboard for the counter, as long as it is on the screen. */
+/** Handles the counter's keyboard shortcuts while it is displayed. */
 export function useCounterKeys(): void {
   // Listen before the first paint: a practised cashier presses keys at once.
   useLayoutEffect(() => {

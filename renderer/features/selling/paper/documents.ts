@@ -12,10 +12,13 @@ import { type MadeDocument, showDocument } from '../../../ui/documents'
 /** The kinds of document that a customer can get for a sale. */
 export type LastDocumentKind = Exclude<DocumentKind, 'refund' | 'sheets'>
 
-/** Whether a document is being made: the tickets of a large group take seconds. */
+/** Whether a document is being generated. The tickets for a large group can take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
 
-/** A sale's main document: its tickets, or the invoice or reservation receipt while it is unpaid. Articles have a receipt. */
+/**
+ * A sale's main document: its tickets or, while it is unpaid, the invoice or reservation receipt. Merchandise-only sales
+ * have just a receipt.
+ */
 export const documentOf = ({ as, hasOnlyReceipt }: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocumentKind =>
   as === 'invoice' ? 'invoice' : as === 'reserved' || hasOnlyReceipt ? 'receipt' : 'tickets'
 
@@ -23,7 +26,7 @@ export const documentOf = ({ as, hasOnlyReceipt }: Pick<LastSale, 'as' | 'hasOnl
 export const openDocument = (orderId: string, what: LastDocumentKind): Promise<void> =>
   open(() => terminal.paper.pdf({ orderId, what }))
 
-/** Shows as a document what a print job could not print. */
+/** Opens the document that a print job failed to print. */
 export const openJobDocument = ({ orderId, drawerPaper: paper }: PrintJobStatus): Promise<void> =>
   paper
     ? open(() => terminal.paper.drawerPdf({ operationId: newId(), paper }))
@@ -42,7 +45,7 @@ async function open(make: () => Promise<MadeDocument>): Promise<void> {
   }
 }
 
-/** The document of this page's last sale: its tickets, reservation or invoice; or its receipt. */
+/** Opens a document for this page's last sale: its tickets, reservation or invoice, or its receipt if requested. */
 export function openLastDocument(wanted?: 'receipt'): void {
   const last = lastPapers()
   if (last) void openDocument(last.orderId, wanted ?? documentOf(last))

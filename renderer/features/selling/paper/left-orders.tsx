@@ -15,16 +15,16 @@ import { unprinted } from './print-again'
 
 const text = cutShortText.left
 
-/** The order from the foyer that the counter's key prints. */
+/** The kiosk order that the counter's print key will print. */
 export const leftToPrint = (): LeftOrder | undefined =>
   useLeftOrders.getState().orders.find(({ why }) => why === 'not-printed')
 
-/** Prints all tickets at a new issue, so that a piece which did come out in the foyer admits nobody. */
+/** Reissues and prints all the tickets, so that any that did print at the kiosk become invalid. */
 export async function printLeft(order = leftToPrint()): Promise<void> {
   if (!order) return
   const { orderId, places } = order
   try {
-    // Two cashiers who press at once make one step, and so do not void each other's tickets.
+    // The fixed operation id deduplicates concurrent presses, so two cashiers cannot void each other's tickets.
     await terminal.paper.reprint({ orderId, operationId: `left.${orderId}`, places })
     const paper = usePaper.getState()
     if (paper.known && paper.printer.state === 'none') await openDocument(orderId, 'tickets')
@@ -34,12 +34,12 @@ export async function printLeft(order = leftToPrint()): Promise<void> {
   }
 }
 
-/** The orders that a window in the foyer could not finish. Every till shows them until one cashier has. */
+/** Orders that a kiosk could not complete. Every till shows them until a cashier completes them. */
 export function LeftOrderStrips() {
   useEffect(followLeftOrders, [])
   const { orders } = useLeftOrders()
   const [, navigate] = useLocation()
-  // The key prints this till's own papers first.
+  // The key prints this till's own pending documents first.
   const hasKey = usePaper(() => unprinted() === undefined)
   if (orders.length === 0) return null
   return (

@@ -18,7 +18,7 @@ import { useMailing } from './mailing'
 
 const onLeave = () => useMailing.setState({ isAsking: false })
 
-/** Asks for the address of a sale's email, and then says what has become of it. */
+/** Asks for an email address for a sale's documents, then shows the delivery status. */
 export function MailLine({ orderId }: { orderId: string }) {
   const { isAsking } = useMailing()
   const mail = useOrderMail(orderId)

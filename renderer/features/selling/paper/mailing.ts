@@ -9,15 +9,15 @@ import { isCallFailure } from '../../../transport/failures'
 import { keysWaitForForm } from '../../../ui/use-form-action'
 import { lastPapers } from './documents'
 
-/** The order that this page has sent by email, or whose address it is asking for. */
+/** The order that this page has emailed, or is requesting an email address for. */
 export const useMailing = create<{ orderId?: string; isAsking?: boolean; isQueued?: boolean }>(() => ({}))
 
-// The next customer's first ticket closes the question.
+// The next customer's first ticket closes the prompt.
 useTill.subscribe(() => {
   if (useMailing.getState().isAsking && currentBill().itemCount > 0) useMailing.setState({ isAsking: false })
 })
 
-/** The form has the focus when this returns, so that the next letters are an address and no commands. */
+/** Focuses the form synchronously, so that the next keystrokes go into the address instead of running commands. */
 const ask = (orderId: string, isQueued: boolean) =>
   flushSync(() => useMailing.setState({ orderId, isAsking: true, isQueued }))
 

@@ -17,7 +17,7 @@ const dismiss = async (jobs: readonly PrintJobStatus[]) => {
   for (const { jobId } of jobs) await terminal.paper.dismiss({ jobId })
 }
 
-/** Somebody has to look at the printer. The sale is made, and the next one need not wait. */
+/** Shows that the printer needs attention. The sale is complete, and the next one can go ahead. */
 export function Trouble({
   job,
   jobs,

@@ -22,7 +22,7 @@ export function GroupWords({ bill }: { bill: Bill }) {
   return <Reasoned seating={group.seating} />
 }
 
-/** Room between the words and the reasons over them, in pixels. */
+/** The gap between the summary and the popup above it, in pixels. */
 const gap = 8
 
 function Reasoned({ seating }: { seating: SeatingExplanation }) {

@@ -30,7 +30,7 @@ import { HouseSeatsLeft } from './house-seats-left'
 import { NoticeLine } from './notice-line'
 import { StaleLine } from './stale-line'
 
-/** What was typed and what Enter will do; a notice takes its place, so that nothing on the screen moves. */
+/** Shows the typed input and what Enter will do. A notice replaces this line, so that the layout does not shift. */
 export function KeyLine({ inventory }: { inventory: InventoryFacts }) {
   const notice = useNotice(state => state.notice)
   const staleSince = useStaleSince()
@@ -118,7 +118,7 @@ function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
   const { totalMinor, currency = '' } = bill
   const tender = typedTender(typed, totalMinor, currency)
   const isForm = useIsEnterTaken()
-  // An open form takes Enter, and shows that on its own button.
+  // An open form handles Enter, and shows the hint on its own button.
   if (isForm) return <GroupWords bill={bill} />
   return (
     <>
@@ -145,7 +145,7 @@ function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
   )
 }
 
-/** What to do with an empty basket. */
+/** The hint shown while the basket is empty. */
 function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
   const { chosen, keys } = useChoice(inventory)
   const usual = chosen && priceFor(chosen.type)

@@ -16,7 +16,7 @@ import { priceInWords } from './price-words'
 export const toggleMorePrices = () =>
   useDesk.setState(({ isMorePrices }) => ({ isMorePrices: !isMorePrices }))
 
-/** The key that takes the price type at this index. During a search, digits are part of the name. */
+/** The key that selects the price type at this index. During a search, digits are part of the name. */
 function keyCap(index: number, isSearching: boolean): string | undefined {
   if (index < priceKeyCount) return `F${index + 1}`
   const digit = index - priceKeyCount + 1
@@ -24,8 +24,8 @@ function keyCap(index: number, isSearching: boolean): string | undefined {
 }
 
 /**
- * The price types beyond F8. The cashier types the beginning of a name, or uses the arrow keys, and presses Enter. The
- * first nine have a digit, which is the same in every event.
+ * The price types beyond F8. The cashier types the start of a name, or uses the arrow keys, and presses Enter. The first
+ * nine also have a digit shortcut, which is the same for every event.
  */
 export function MorePrices({ choice }: { choice: EventSelection<InventoryFacts> }) {
   const [text, setText] = useState('')

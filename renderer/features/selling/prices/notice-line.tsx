@@ -16,7 +16,7 @@ const looks = {
   danger: { box: 'border-danger-line bg-danger-soft', words: 'text-danger' },
 }
 
-/** What went wrong and what can be done next, in the place of the key line and in its size. */
+/** Shows a problem and the possible next steps. Replaces the key line and has the same size. */
 export function NoticeLine({
   notice: { tone, what, next, remedy: offered, others = [], isSoldOut },
 }: {

@@ -6,13 +6,13 @@ const family = { priceType: 'family', name: 'Family', priceMinor: 50_00, party: 
 const child = { priceType: 'child', name: 'Child', priceMinor: 5_00 }
 const member = (slot: number) => heldSeat(slot, { priceType: 'family', party: 4 })
 
-it('adds a whole party for each press, and first completes one that lacks members', () => {
+it('adds a whole party per press, after filling any incomplete party', () => {
   expect(ticketsToAdd(member(1), family, 2, [heldSeat(1)])).toBe(8)
   expect(ticketsToAdd(member(1), family, 1, [1, 2, 3].map(member))).toBe(1)
   expect(ticketsToAdd(member(1), child, 3, [1, 2, 3].map(member))).toBe(3)
 })
 
-it('makes a party of a seat and its neighbours in the basket, and dissolves a party as a whole', () => {
+it('forms a party from a seat and its neighbours in the basket, and dissolves a party as a whole', () => {
   const held = [...[1, 2, 3, 4, 5].map(slot => heldSeat(slot)), ...[6, 7, 8, 9, 10, 11, 12, 13].map(member)]
   const slotsWith = (slot: number, price: typeof child) =>
     held

@@ -4,7 +4,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { isNumbered } from '../../../sale/rules/bill'
 import { sameKind } from '../../../sale/rules/picks'
 
-/** How many tickets `count` presses of a price's key add. For a party that lacks members, the first press adds those. */
+/** How many tickets `count` presses of a price key add. If a party is incomplete, the first press fills it. */
 export function ticketsToAdd(
   { eventId, ticketType }: Pick<TicketLine, 'eventId' | 'ticketType'>,
   { priceType, party = 1 }: Price,
@@ -16,8 +16,8 @@ export function ticketsToAdd(
 }
 
 /**
- * The seats of a basket that change with `seat` when it gets another price. A party changes as a whole. A seat that
- * joins a party brings the seats after it along, then those before it, until the party is complete.
+ * The basket's seats that change price together with `seat`. A party changes as a whole. When a seat gets a party price,
+ * the party is filled with the seats after it, then those before it.
  */
 export function retypedWith(
   held: readonly TicketLine[],

@@ -103,7 +103,7 @@ function useTypedCount(): string | undefined {
   return isOpen && itemCount === 0 && /^\d+$/.test(typed) ? typed : undefined
 }
 
-/** A price's terms in the little room that a key has: the size of its party, or `10+`. */
+/** A price's conditions, shortened to fit on a key: the party size, or `10+`. */
 function Terms({ price }: { price: Price }) {
   const words = termsInWords(price)
   if (!words) return null
@@ -133,7 +133,7 @@ function priceText(priceMinor: number | undefined, currency: string): string {
   return priceMinor === 0 ? counterText.free : formatMoney(priceMinor, currency, 'short')
 }
 
-/** How many of each price are in the basket: of the chosen ticket type, or of all seats of the event. */
+/** The basket's ticket count per price, either for the chosen ticket type or for all of the event's seats. */
 function useCounts({ inventory, chosen }: EventSelection<InventoryFacts>): ReadonlyMap<string, number> {
   const { picks, sale } = useTill()
   const basket = useCurrentBasket()
@@ -149,7 +149,7 @@ function useCounts({ inventory, chosen }: EventSelection<InventoryFacts>): Reado
   )
 }
 
-/** Seats that were typed and are not held yet, as tickets. */
+/** Seats requested by key but not yet held, as tickets. */
 function typedTickets(gathering: Gathering | undefined) {
   return (gathering?.priceTypes ?? []).map(priceType => {
     const { eventId = '', ticketType = '' } = gathering ?? {}

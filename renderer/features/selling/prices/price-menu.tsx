@@ -8,7 +8,7 @@ import { retypeLine } from '../acts'
 import { PriceName, priceLook } from './price-name'
 import { priceInWords } from './price-words'
 
-/** The prices that a seat in the basket can have. */
+/** The prices available for a seat in the basket. */
 export function PriceMenu(props: {
   seat: TicketLine
   prices: readonly Price[]

@@ -19,9 +19,9 @@ import { seatsInWords } from './choosing'
 import type { ShownSeats } from './current-map'
 
 /**
- * Says why chosen seats are blocked. Enter then takes them into the basket, if their kinds allow that. A manager can also
- * free them.
- * @param takeRest takes the free seats that were chosen with them
+ * Explains why the chosen seats are blocked. Enter then adds them to the basket, if their hold types allow it. A manager
+ * can also release them.
+ * @param takeRest adds the available seats that were chosen with them
  */
 export function askAboutBlocked(
   eventId: string,
@@ -75,7 +75,7 @@ export function askAboutBlocked(
   notify({ ...notice, next: text.next, remedy: { does: 'sell-blocked', sell, label: text.sell }, others })
 }
 
-/** Takes blocked places into the basket, so that nobody else can have them in between. */
+/** Moves blocked places straight into the basket, so that no other till can take them in between. */
 export function sellBlocked(...wanted: SeatChoice[]): void {
   // The next price key adds a seat beside these.
   useDesk.setState({ ticketType: wanted.at(-1)?.ticketType })

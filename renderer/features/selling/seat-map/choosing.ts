@@ -6,16 +6,16 @@ import type { Frame } from '../../../seat-map/use-gestures'
 import { labelOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
 import { mapText } from '../../../ui/text'
 
-/** Seats that were chosen together: those to ask for, and those that somebody else has. */
+/** A multi-seat selection, split into seats to request and seats that are unavailable. */
 export interface ChosenSeats {
   free: readonly number[]
-  /** Neither free nor in this basket already. */
+  /** Seats that are neither available nor already in this basket. */
   notFree: readonly number[]
 }
 
 const own: readonly (number | undefined)[] = [look.ours, look.asked]
 
-/** Sorts `seats` by row and splits them into free and not free. */
+/** Sorts `seats` by row and splits them into available and unavailable. */
 export function chosenOf(seats: Iterable<number>, looks: Uint8Array): ChosenSeats {
   const free: number[] = []
   const notFree: number[] = []
@@ -26,7 +26,7 @@ export function chosenOf(seats: Iterable<number>, looks: Uint8Array): ChosenSeat
   return { free, notFree }
 }
 
-/** The seats whose middles are in a rectangle of the window. */
+/** The seats whose centres lie within a rectangle in window coordinates. */
 export function seatsInFrame(grid: GridIndex, camera: Camera, { left, top, width, height }: Frame): number[] {
   const from = toPlan(camera, left, top)
   const to = toPlan(camera, left + width, top + height)
@@ -77,7 +77,7 @@ export function seatsInWords(plan: SeatPlan, seats: readonly number[], mostRows 
   return [...words, ...(more > 0 ? [mapText.andMore(more)] : [])].join('; ')
 }
 
-/** Joins neighbouring seats into runs. A run whose numbers follow one another is named by its first and its last. */
+/** Joins adjacent seats into runs. A consecutively numbered run is written as a range. */
 function runs(plan: SeatPlan, seats: readonly number[]): string {
   const found: number[][] = []
   for (const index of [...seats].sort((a, b) => a - b)) {

@@ -17,7 +17,7 @@ export function offerMap(acts: NonNullable<typeof current>): () => void {
   }
 }
 
-/** What the keys +, − and * do, if there is a map on the screen. */
+/** Handles the +, − and * keys, if a map is displayed. */
 export function zoomMap(key: string): void {
   if (key === '+') current?.zoomIn()
   else if (key === '-') current?.zoomOut()

@@ -43,16 +43,16 @@ function facts(more: Partial<SeatFacts> = {}, blocks?: InventoryArea['blocks']):
 }
 
 describe('describeSeat', () => {
-  it('says what a free seat costs the next customer', () => {
+  it('gives the price of an available seat for the next customer', () => {
     expect(spoken(describeSeat(facts(), 0))).toBe('Stalls, row A, seat 1, Zone A, Adult €68.00')
   })
 
-  it('names the till that holds a seat, also when it is this one in another window', () => {
+  it('names the till that holds a seat, even if it is this till in another window', () => {
     expect(describeSeat(facts(), 1)).toMatchObject({ state: 'Held by T02', till: 'T02' })
     expect(describeSeat(facts(), 2).state).toBe('Held in another window on this till')
   })
 
-  it('tells reserved, sold and blocked apart', () => {
+  it('distinguishes reserved, sold and blocked seats', () => {
     expect([3, 4, 5].map(index => describeSeat(facts(), index).state)).toEqual([
       'Reserved',
       'Sold',
@@ -60,13 +60,13 @@ describe('describeSeat', () => {
     ])
   })
 
-  it('says why the venue keeps a seat from sale, in its own words where it has some', () => {
+  it('explains why a seat is blocked, using the venue’s own wording if there is any', () => {
     const whyOf = (reason: string) => describeSeat(facts({}, { 5: { kind: 'press', reason } }), 5).state
     expect(whyOf('Reviewers, first night')).toBe('Held for the press: Reviewers, first night')
     expect(whyOf('')).toBe('Held for the press')
   })
 
-  it('says why a free seat cannot be bought', () => {
+  it('explains why an unsold seat cannot be bought', () => {
     expect(describeSeat(facts({ offers: [{ ...offer, whyNot: 'closed' }] }), 0).state).toBe('Closed')
   })
 })

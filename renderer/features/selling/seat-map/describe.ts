@@ -17,7 +17,7 @@ export interface SeatFacts {
   currency: string
   /** This till. */
   terminalId: string | undefined
-  /** Says until when a block lasts. */
+  /** Describes when a block ends. */
   untilOf?(why: BlockWhy): string
 }
 
@@ -31,7 +31,7 @@ export function describeSeat(facts: SeatFacts, index: number): SeatWords {
   }
 }
 
-/** What is special about a seat, and its door. */
+/** A seat's special features and its entrance. */
 export function notesOf(plan: SeatPlan, index: number): string[] {
   const { door, viewNote, insteadOf } = marksOf(plan, index)
   const kind = counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat']

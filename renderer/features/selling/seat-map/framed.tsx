@@ -2,7 +2,7 @@ import type { Frame } from '../../../seat-map/use-gestures'
 import { mapText } from '../../../ui/text'
 import type { ChosenSeats } from './choosing'
 
-/** The selection rectangle, with the number of seats that releasing it would hold. */
+/** The selection rectangle, with the number of seats that will be held when the pointer is released. */
 export function Framed({ frame, chosen }: { frame: Frame; chosen: ChosenSeats }) {
   return (
     <div

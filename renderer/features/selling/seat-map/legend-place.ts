@@ -11,7 +11,7 @@ const legend = { width: 136, height: 184 }
 const zoom = { width: 54, height: 126 }
 const stripHeight = { mouse: 36, touch: 52 }
 
-/** Fits the venue into `size` and places the legend. Prefers the corners, which leave the seats larger. */
+/** Fits the plan into `size` and positions the legend. Prefers the corners, which allow larger seats. */
 export function layOutWithLegend(
   plan: SeatPlan,
   grid: GridIndex,
@@ -32,7 +32,7 @@ export function layOutWithLegend(
       points.some(([, y]) => y >= from.y)
     return !hasSeats && ![...plan.standing, ...plan.fixtures].some(reachesIn)
   }
-  // The left corner has room for one kind of seat. The others stand above the zoom buttons.
+  // The left corner has room for one kind of seat. Any others go above the zoom buttons.
   const right = markedKindsIn(plan).length > 1 ? legend : zoom
   return !forTouch && isFree(0, legend) && isFree(size.width - right.width, right)
     ? { camera, legend: 'corners' }

@@ -147,7 +147,7 @@ export const Legend = memo(function Legend({
   )
 })
 
-/** The strip below a venue with no free corner. It has a button that opens the legend, and `children`. */
+/** The strip below a plan that has no empty corner. It contains a button that opens the legend, and `children`. */
 export function LegendStrip({ children, ...legend }: MapLegendProps & { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   return (

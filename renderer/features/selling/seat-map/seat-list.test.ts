@@ -19,20 +19,20 @@ it.each([
   ['row B seat 3', [8]],
   ['Reihe B, Platz 1 und 3', [6, 8]],
   ['A 1-2, 2, B 6', [0, 1, 11]],
-])('reads %s', (text, seats) => expect(typedSeats(plan, text)).toEqual([seats]))
+])('parses %s', (text, seats) => expect(typedSeats(plan, text)).toEqual([seats]))
 
 it.each(['', 'Burke', '12', 'B 1,7', 'B1 Z2', 'B 1-', 'B 1 x', 'balcony B 1'])(
-  'names no seat for “%s”',
+  'finds no seat for “%s”',
   text => expect(typedSeats(plan, text)).toEqual([]),
 )
 
-it('takes the first number for a numbered row, but no sum', () => {
+it('reads the first number as the row if rows are numbered, but ignores amounts', () => {
   const numbered = { ...plan, rows: plan.rows.map((row, n) => ({ ...row, label: `${n + 1}` })) }
   expect(typedSeats(numbered, 'row 2 seats 1, 2')).toEqual([[6, 7]])
   expect(typedSeats(numbered, '2,1')).toEqual([])
 })
 
-it('does not take a box for the row of its letter', () => {
+it('does not confuse a box with the row of the same letter', () => {
   const box = hallSection({ sectionId: 'box', rows: [4], at: [20, 0] })
   const rows = box.rows.map(row => ({ ...row, label: noRow }))
   const inventory = planOf(
@@ -53,7 +53,7 @@ it.each([
   ['ground left 1B', [[6]]],
   ['stalls B 1', [[6], [18]]],
   ['centre B 1', []],
-])('takes the section that %s names', (text, seats) => {
+])('picks the section named in %s', (text, seats) => {
   const right = { ...hallSection({ sectionId: 'right', rows: [6, 6], at: [20, 0] }), name: 'Stalls right' }
   const sections = [
     { areaId: 'stalls', section: { ...section, level: 'Ground floor' } },
@@ -68,9 +68,9 @@ it.each([
   ['rows A-B', 12],
   ['right A', 0],
   ['row Z', 0],
-])('reads %s as whole rows', (text, count) => expect(typedRows(plan, text).flat()).toHaveLength(count))
+])('parses %s as whole rows', (text, count) => expect(typedRows(plan, text).flat()).toHaveLength(count))
 
-it('finds the row of a range that is too long, also after a section’s name', () => {
+it('finds the row of a range that is too long, even after a section name', () => {
   expect(['B 3-14', 'left B 3-14', 'Z 3-14'].map(text => rowOfTyped(plan, text).flat().length)).toEqual([
     6, 6, 0,
   ])

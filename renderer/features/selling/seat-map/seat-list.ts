@@ -3,13 +3,13 @@ import { noRow } from '#shared/halls/place-label'
 import { areaOf, labelOf, type SeatPlan } from '../../../seat-plan/plan'
 import { named } from '../../../ui/text'
 
-/** The words around rows and seats, in every language of the screens. */
+/** Filler words around rows and seats, in every UI language. */
 const fillers = /(?<!\p{L})(?:rows?|reihen?|seats?|platz|plätze|sitze?|and|und)(?!\p{L})|[,;:+·&]/giu
 /** `M 1-2 right` */
 const sectionLast = /^(.*\d)[\s,]+(\p{L}\D*)$/u
 /** `12F`, as on a boarding pass. */
 const seatFirst = /^(\d{1,4})\s*(\p{L}{1,2})$/u
-/** `F 12`, `f12-14`, or `13` for the row before. A row with a number stands first, and needs a gap before its seat. */
+/** `F 12`, `f12-14`, or `13` for a seat in the row named earlier. A numeric row must come first, with a space before the seat. */
 const piece = /(?:(\p{L}{1,3})\s*|^(\d{1,3})\s+)?(\d{1,4})(?!\d)(?:\s*[-–]\s*(\d{1,4})(?!\d))?\s*/guy
 
 /** `G7-G14` or `G 7 to 14`. */
@@ -21,7 +21,7 @@ interface SeatRange {
 }
 
 function rangesOf(typed: string): SeatRange[] {
-  // `12,50` is a sum.
+  // `12,50` is an amount of money.
   if (/^\s*\d+,/.test(typed)) return []
   const text = typed.replace(fillers, ' ').trim().replace(seatFirst, '$2 $1').replace(spelledRange, '$1 $2-')
   if (text.replace(piece, '') !== '') return []
@@ -31,7 +31,7 @@ function rangesOf(typed: string): SeatRange[] {
   return ranges
 }
 
-/** The seats of each row that has the range's label and both its ends. */
+/** The seats in the range, for each row that has the range's label and contains both ends. */
 function seatsIn(plan: SeatPlan, rows: SeatPlan['rows'], range: SeatRange): number[][] {
   return rows
     .filter(row => row.label.toUpperCase() === range.row)
@@ -42,7 +42,7 @@ function seatsIn(plan: SeatPlan, rows: SeatPlan['rows'], range: SeatRange): numb
     })
 }
 
-/** A box has no row, so `Box A 2` is not seat 2 of row A. Undefined if the text names no box. */
+/** Boxes have no rows, so `Box A 2` is not seat 2 of row A. Returns undefined if the text does not name a box. */
 function seatsOfBox(plan: SeatPlan, text: string): number[][] | undefined {
   const typed = text.trim().toUpperCase()
   for (const row of plan.rows.filter(({ label }) => label === noRow)) {
@@ -55,16 +55,16 @@ function seatsOfBox(plan: SeatPlan, text: string): number[][] | undefined {
 }
 
 /**
- * The seats that a text such as `F 12-14`, `L 1,2` or `row L seat 3` names, for each section that has all of them. Other
- * words must be those of the section or its tier.
+ * Parses text such as `F 12-14`, `L 1,2` or `row L seat 3`, and returns the seats for each section that contains them
+ * all. Any other words must match the section or its tier.
  */
 export const typedSeats = (plan: SeatPlan, text: string): number[][] =>
   seatsOfBox(plan, text) ?? inSections(plan, text, seatsOfRows)
 
-/** The seats of the whole rows that a text such as `row J`, `right J` or `rows Q-R` names, for each section that has them. */
+/** Parses text such as `row J`, `right J` or `rows Q-R`, and returns the rows' seats for each section that contains them. */
 export const typedRows = (plan: SeatPlan, text: string): number[][] => inSections(plan, text, wholeRows)
 
-/** The whole row of a text such as `R 1-99`, for each section that has one, whichever of its seats the text names. */
+/** Returns the whole row in text such as `R 1-99`, ignoring the seat numbers, for each section that has that row. */
 export const rowOfTyped = (plan: SeatPlan, text: string): number[][] =>
   inSections(plan, text, (_, rest, rows) => wholeRows(plan, rangesOf(rest)[0]?.row ?? '', rows))
 

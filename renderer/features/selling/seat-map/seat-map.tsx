@@ -39,16 +39,16 @@ export interface SeatMapProps {
   plan: SeatPlan
   grid: GridIndex
   board: Board
-  /** Which colour of the palette a zone has, by zone index. */
+  /** Each zone's palette colour, by zone index. */
   zoneColours: readonly number[]
   describe: (index: number) => SeatWords
-  /** Takes or drops a seat. */
+  /** Holds or releases a seat. */
   onToggle: (index: number) => void
-  /** Takes the free seats of a selection in one step. */
+  /** Holds the available seats of a selection in one step. */
   onTake: (seats: ChosenSeats) => void
-  /** Some seats wait for the answer of a sale. */
+  /** Some seats belong to a sale whose outcome is unknown. */
   hasUnknown: boolean
-  /** Stands in for the counter's legend. */
+  /** Replaces the counter's legend. */
   legend?: ReactNode
 }
 
@@ -58,14 +58,14 @@ const hitReach = 0.62
 const restReach = 1.5
 /** How far outside a section a click still hits it, in pixels. */
 const sectionReach = 24
-/** Seats that a click does something with. */
+/** The seat states that respond to a click. */
 const canToggle = new Set<SeatAppearance | undefined>([look.free, look.ours, look.overdue, look.blocked])
 const nothing: ReadonlySet<number> = new Set()
 
 /**
- * The venue as a canvas, and as a list for keyboards and screen readers: the seats in the cursor's row are named options.
- * Arrow keys move across the whole venue; Enter and Space take a seat. Shift takes all seats from the previous one, or a
- * rectangle.
+ * Renders the seating plan as a canvas, plus a listbox for keyboards and screen readers whose options are the seats in
+ * the cursor's row. The arrow keys move across the whole plan; Enter and Space select a seat. Shift selects a range from
+ * the previous seat, or a rectangle.
  */
 export function SeatMap(props: SeatMapProps) {
   const { plan, grid, board, zoneColours, describe, onToggle, onTake, hasUnknown } = props
@@ -89,7 +89,7 @@ export function SeatMap(props: SeatMapProps) {
   useEffect(() => acts && offerMap({ ...acts, board, describe }), [acts, board, describe])
   useEffect(() => clearFilter, [])
   useEffect(() => {
-    // Hide the tip on a key press: the pointer was just left there.
+    // Hide the tooltip on a key press, since the pointer is only resting there.
     const onKeyDown = () => setHovered(undefined)
     window.addEventListener('keydown', onKeyDown, { capture: true })
     return () => window.removeEventListener('keydown', onKeyDown, { capture: true })

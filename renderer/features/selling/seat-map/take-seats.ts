@@ -13,8 +13,8 @@ import { stillWantedNow } from '../exchange'
 import { type ChosenSeats, seatsInWords } from './choosing'
 
 /**
- * Holds the chosen seats that are free, in one step, each at its first price. A notice lists the seats that were
- * already taken or were taken meanwhile.
+ * Holds the available seats of a selection in one step, each at its first price. A notice lists any seats that were
+ * already taken or were lost to another till.
  */
 export function takeSeats(eventId: string, plan: SeatPlan, { free, notFree }: ChosenSeats): void {
   const choice = currentChoice()
@@ -46,7 +46,7 @@ export function takeSeats(eventId: string, plan: SeatPlan, { free, notFree }: Ch
   })
 }
 
-/** Reports the seats that were not free. Full success needs no notice: the map shows it. */
+/** Reports the seats that were unavailable. Full success needs no notice, since the map shows it. */
 function tell(plan: SeatPlan, count: number, notFree: readonly number[]) {
   if (notFree.length === 0) return
   notify(notHeld({ what: mapText.held(count), next: mapText.notFree(seatsInWords(plan, notFree)) }))

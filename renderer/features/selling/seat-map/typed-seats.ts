@@ -17,16 +17,19 @@ import { takeSeats } from './take-seats'
 export interface NamedSeats {
   name: string
   area: string
-  /** Those of them that are neither free nor house seats, in words. */
+  /** A description of the named seats that are neither available nor house seats. */
   taken: string | undefined
   hasBlocked: boolean
-  /** Holds all of the seats, or none and says why. It asks before it takes house seats. */
+  /** Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats. */
   hold(): void
-  /** For a manager and free seats: takes them, and opens the form that makes house seats of the basket. */
+  /**
+   * Holds the seats and opens the form that turns the basket into house seats. Defined only for managers, and only if the
+   * seats are available.
+   */
   holdForHouse: (() => void) | undefined
 }
 
-/** The seats of the event on the screen that a text names. Sections where all of them are free come first. */
+/** The displayed event's seats that match the text. Sections where all of them are available come first. */
 export function seatsNamed(text: string): NamedSeats[] {
   const [shown, map] = [useInventory.getState(), currentSeats()]
   if (shown.status !== 'shown' || !map) return []

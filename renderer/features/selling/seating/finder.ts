@@ -1,4 +1,4 @@
-/** The functions that search the whole venue for seats. `find-seats.ts` loads them. */
+/** The functions that search the whole inventory for seats. `find-seats.ts` loads them. */
 export { besideOf } from '#shared/selling/beside'
 export { elsewhere } from '../../../sale/rules/elsewhere'
 export { nextSeats, seatsBefore } from './other-seats'

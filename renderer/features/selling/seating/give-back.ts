@@ -11,7 +11,7 @@ export interface SeatRelease {
 /**
  * Chooses the seat to release so that the rest stay together: an end seat of the smallest piece, preferably with that
  * price type. Otherwise an end seat is still released, and its ticket moves to an inner seat.
- * @param pieces how `lines` sit, the largest piece first
+ * @param pieces the contiguous runs of `lines`, largest first
  * @returns undefined if no ticket has that price type
  */
 export function givenBack(
@@ -22,7 +22,7 @@ export function givenBack(
   const ofPrice = lines.filter(line => line.priceType === priceType)
   const last = ofPrice.at(-1)
   if (!last) return undefined
-  // A party leaves as a whole, so none of its seats can go to somebody else.
+  // A party is removed as a whole, so none of its seats can be reassigned to another ticket.
   if (last.party || last.season) return { drop: last }
   const lineAt = (piece: SeatGroupPart, slot: number | undefined) =>
     lines.find(line => line.areaId === piece.areaId && line.slot === slot)

@@ -4,7 +4,7 @@ import { planOfInventory } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
 import { nextSeats, type PartySeating, seatsBefore } from './other-seats'
 
-/** A venue of one section with the given slot `states`. */
+/** An inventory with one section and the given slot `states`. */
 function inventoryOf(rows: number[], states: string) {
   const areas = [hallArea(hallSection({ sectionId: 'stalls', rows, at: [0, 0] }), states)]
   const inventory = { event: { eventId: 'event' } as Event, areas, stages: [], ticketTypes: [] }
@@ -17,8 +17,8 @@ const party = (slots: number[], passed: number[][] = []): PartySeating => {
 }
 const slotsOf = (found: ReturnType<typeof nextSeats>) => found?.places.map(({ slot }) => slot)
 
-it('goes from one pair to the next, never to one that was given back, and begins again after the last', () => {
-  // Three pairs, with an aisle of sold seats between them; the party has the first.
+it('cycles through the pairs, skips those already turned down, and wraps around after the last', () => {
+  // Three pairs separated by sold seats; the party has the first.
   const inventory = inventoryOf([8], 'hhs..s..')
   const seen = new Set<string>()
   let now = party([0, 1])
@@ -32,7 +32,7 @@ it('goes from one pair to the next, never to one that was given back, and begins
   expect(nextSeats(inventory, now, ['A'])?.passed).toEqual([])
 })
 
-it('goes back to the seats before, as long as nobody has taken one', () => {
+it('returns to the previous seats if they are all still available', () => {
   const now = party(
     [6, 7],
     [
@@ -45,7 +45,7 @@ it('goes back to the seats before, as long as nobody has taken one', () => {
   expect(seatsBefore(inventoryOf([8], 's.ss.shh'), now)).toBeUndefined()
 })
 
-it('does not part a party that sits together', () => {
+it('does not split a party that sits together', () => {
   expect(
     nextSeats(inventoryOf([4, 1, 1, 1, 4], 'hhs.' + 'sss' + '.sss'), party([0, 1]), ['A']),
   ).toBeUndefined()

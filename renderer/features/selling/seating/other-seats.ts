@@ -39,7 +39,7 @@ export function nextSeats(
   return isOther ? { places: [...first], passed: [] } : undefined
 }
 
-/** The party's most recent earlier seats that are all still free, if any. */
+/** The party's most recent earlier seats that are all still available, if any. */
 export function seatsBefore(inventory: PlannedInventory, { passed }: PartySeating): OtherSeats | undefined {
   const parts = seatedParts(inventory, [])
   const at = passed.findLastIndex(places =>

@@ -12,7 +12,7 @@ import { type Gathering, type SeatGroup, useDesk } from '../desk'
 import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
 
-/* Helpers for the group of seats that the price keys chose: its basket lines and its position in the venue. */
+/* Helpers for the group of seats that the price keys chose: its basket lines and its position on the plan. */
 
 /** Builds the group for these seats, with their current arrangement. */
 export function groupOf(
@@ -27,20 +27,20 @@ export function groupOf(
   return { eventId: inventory.event.eventId, ticketType, accessible, places: own, passed, seating }
 }
 
-/** The arrangement of `seats`. `own`: the customer's places, which count as free. */
+/** The arrangement of `seats`. `own` lists the customer's places, which are treated as available. */
 export function seatingIn(inventory: PlannedInventory, ownPlaces: readonly PlaceId[], seats = ownPlaces): SeatingExplanation {
   const areas = new Set(seats.map(({ areaId }) => areaId))
   const parts = seatedParts(inventory, ownPlaces).filter(({ areaId }) => areas.has(areaId))
   return seatingOf(parts, seats)
 }
 
-/** The tickets of the group that are still in the basket: a seat may have been dropped by hand. */
+/** The group's tickets that are still in the basket, since a seat may have been removed manually. */
 export function groupLines(group: SeatGroup | undefined): TicketLine[] {
   if (!group) return []
   return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
 }
 
-/** The basket's tickets, and those of a reservation that is getting more. */
+/** The basket's tickets, plus those of the reservation being added to. */
 function partyLines(): TicketLine[] {
   const { order, places } = exchangeNow() ?? {}
   return [...(places?.length === 0 ? (order?.lines ?? []) : []), ...(currentBasket()?.lines ?? [])]
@@ -82,7 +82,7 @@ export async function seatsBeside(
   )
 }
 
-/** Whether two wishes are for the same event and ticket type, and so can be merged. */
+/** Whether two requests are for the same event and ticket type, and so can be merged. */
 export function sameRequest(
   a: Pick<Gathering, 'eventId' | 'ticketType'>,
   b: Pick<Gathering, 'eventId' | 'ticketType'>,

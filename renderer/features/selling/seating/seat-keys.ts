@@ -23,15 +23,16 @@ import { warnOfNoOther, warnOfSeats } from './seat-warnings'
 import { sharedOut } from './shared-out'
 
 /*
- * The price keys in a venue with numbered seats. A key is sent at once, and those that follow before its answer go as one
- * hold. Each hold swaps the customer's seats for the best seats together, so the customer is never without seats.
+ * Handles the price keys for seated events. The first press is sent immediately; presses made before its response are
+ * batched into one hold. Each hold swaps the customer's seats for the best adjacent seats, so the customer is never
+ * without seats.
  */
 
 let queue = Promise.resolve()
 /** The group that the keys chose last, even if its event is no longer on the screen. */
 let lastGroup: SeatGroup | undefined
 
-/** How many seats the keys have asked for or hold together. */
+/** The number of seats in the group, whether requested or already held. */
 export function groupSize(): number {
   const { group, gathering, asking } = useDesk.getState()
   const wished = [...asking, gathering].reduce((sum, request) => sum + (request?.priceTypes.length ?? 0), 0)
@@ -41,8 +42,8 @@ export function groupSize(): number {
 let shownEventId: string | undefined
 
 /**
- * On showing an event: holds the seats still gathered for the event before, and clears all other choices. A cashier who
- * comes back to her sale from another screen keeps its zone and its group.
+ * Called when an event is shown. Holds any seats still batched for the previous event, and clears all other choices.
+ * Returning to the same sale from another screen keeps its zone and group.
  */
 export function enterEvent(eventId: string): void {
   const isSameSale = eventId === shownEventId && isTillInUse(useTill.getState()) && !exchangeNow()
@@ -76,7 +77,7 @@ export function addSeats(
   queue = queue.then(holdNow)
 }
 
-/** Gives one seat with a ticket of that price back, or one party; the others stay together. */
+/** Removes one seat, or one party, at that price, keeping the others together. */
 export function takeSeatAway({ inventory }: EventSelection, priceType: string): void {
   const { gathering } = useDesk.getState()
   if (gathering?.priceTypes.includes(priceType)) {
@@ -90,7 +91,7 @@ export function takeSeatAway({ inventory }: EventSelection, priceType: string): 
   queue = queue.then(() => giveBack(inventory, priceType))
 }
 
-/** Moves the whole group to the chosen zone, with the same tickets or with those of `wish`. */
+/** Moves the whole group to the chosen zone, with the same tickets or with those in `request`. */
 export function moveGroup({ inventory, chosen }: EventSelection, request?: TicketRequest): void {
   holdNow()
   queue = queue.then(async () => {
@@ -110,7 +111,7 @@ export function moveGroup({ inventory, chosen }: EventSelection, request?: Ticke
   })
 }
 
-/** Other seats in the same zone for the same party: the next best ones, or those before. */
+/** Moves the party to other seats in the same zone: the next best, or the previous ones. */
 export function otherSeats(by: 1 | -1): void {
   holdNow()
   queue = queue.then(async () => {
@@ -166,14 +167,14 @@ export function areSeatsUnderWay(): boolean {
   return gathering !== undefined || asking.length > 0 || useTill.getState().underWay > 0
 }
 
-/** Sends the gathered keys at once, and resolves when all seat requests are answered. */
+/** Flushes the batched key presses, and resolves when all seat requests have completed. */
 export async function seatsHeld(): Promise<void> {
   holdNow()
   await queue
   await places.settled()
 }
 
-/** Queues a hold for the gathered keys. */
+/** Queues a hold for the batched key presses. */
 function holdNow() {
   const { gathering } = useDesk.getState()
   if (!gathering) return
@@ -185,7 +186,7 @@ function holdNow() {
 
 const isInFront = (eventId: string) => currentChoice()?.inventory.event.eventId === eventId
 
-/** The seats of an event that the keys chose together. */
+/** The group of seats that the price keys chose for an event. */
 function groupIn(eventId: string): SeatGroup | undefined {
   if (isInFront(eventId)) return useDesk.getState().group
   return lastGroup?.eventId === eventId ? lastGroup : undefined
@@ -201,7 +202,7 @@ function answered(gathering: Gathering) {
 }
 
 async function hold(gathering: Gathering, asked: EventSelection | undefined) {
-  // A key pressed during the hold before could not yet see that hold's warning.
+  // A key pressed during the previous hold came too early to pick up that hold's warning.
   const lacking = gathering.lacking ?? useNotice.getState().notice?.lacking
   await clicksShown()
   const { eventId } = gathering
@@ -272,7 +273,7 @@ async function giveBack(inventory: PlannedInventory, priceType: string) {
   const group = useDesk.getState().group
   const chosen = groupLines(group)
   const all = (currentBasket()?.lines ?? []).filter(line => line.eventId === eventId)
-  // A season ticket leaves with all its dates, so it goes last.
+  // Removing a season ticket removes all its dates, so prefer single tickets.
   const singles = (those: TicketLine[]) => those.filter(line => !line.season)
   const hasPrice = (those: TicketLine[]) => those.some(line => line.priceType === priceType)
   const lines = [singles(chosen), singles(all), chosen].find(hasPrice) ?? all

@@ -12,11 +12,11 @@ import { useDesk } from '../desk'
 import { finder } from './find-seats'
 import { groupLines } from './seat-group'
 
-/** What the price keys have just held. */
+/** The seats that the price keys have just held. */
 export interface SeatingResult {
   /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
-  /** Manually chosen seats. `beside` of the `count` added seats are next to them. */
+  /** The manually chosen seats. Of the `count` seats added, `beside` are adjacent to them. */
   byHand?: readonly TicketLine[]
   beside?: number
   count?: number

@@ -7,7 +7,7 @@ import { counterText, named } from '../../../ui/text'
 /** A seat's door, its kind unless it is an ordinary seat, its area and its ticket name. */
 export function whereInWords({ seatKind, areaName, door, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
-  // A zone often has the name of its section.
+  // A zone often has the same name as its section.
   return [door && counterText.door(door), kind, ...new Set([named(areaName), named(ticketName)])]
     .filter(Boolean)
     .join(' · ')
@@ -23,7 +23,7 @@ export function groupInWords({ pieces, patches }: SeatingExplanation): string {
   return counterText.bestTogether(count, pieceInWords(only))
 }
 
-/** `D` of `Row D, seat 9`. */
+/** The `D` in `Row D, seat 9`. */
 export const rowOfLine = ({ placeLabel }: TicketLine) => seatOf(placeLabel)?.row ?? placeLabel
 
 /** `D–H`, or `D, E` for two. */
@@ -37,7 +37,7 @@ export function pieceInWords({ row, labels }: SeatingExplanation['pieces'][numbe
   return counterText.pieceOf(row, numbersInWords(labels))
 }
 
-/** The reasons for a group's seats, the most important first. */
+/** The reasons a group's seats were chosen, most important first. */
 export function reasonsInWords({ reasons, pieces }: SeatingExplanation): string[] {
   const [first] = pieces
   const isAlone = pieces.length === 1 && first?.labels.length === 1

@@ -3,12 +3,12 @@ import { sharedOut } from './shared-out'
 
 const of = (count: number, priceType: string) => Array<string>(count).fill(priceType)
 
-it('has three teachers sit among forty children, and not at one end', () => {
+it('spreads three teachers among forty children instead of seating them at one end', () => {
   const seats = sharedOut([...of(40, 'child'), ...of(3, 'adult')])
   expect(seats).toHaveLength(43)
   expect(seats.flatMap((seat, n) => (seat === 'adult' ? [n] : []))).toEqual([7, 21, 35])
 })
 
-it('leaves a family as its keys were pressed', () => {
+it('keeps a family in the order the keys were pressed', () => {
   expect(sharedOut(['adult', 'adult', 'child'])).toEqual(['adult', 'adult', 'child'])
 })

@@ -10,7 +10,10 @@ import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
 
-/** Whether the basket can be paid now. If a price needs more tickets, a notice says so. A new till may ask for its numbers. */
+/**
+ * Whether the basket can be paid for now. Shows a notice if a price needs more tickets. A new till may first ask for its
+ * last document numbers.
+ */
 function canTender(): boolean {
   return (
     sellingNow().is === 'possible' &&
@@ -21,7 +24,7 @@ function canTender(): boolean {
   )
 }
 
-/** Where parts have been entered, only the split can pay: returns to it, and says so. */
+/** Once parts have been entered, the sale must be paid as a split. Returns to the split form and shows a notice. */
 export function goesOnWithParts(): boolean {
   const hasParts = useTender.getState().parts.length > 0
   if (hasParts) closeTool()
@@ -35,7 +38,10 @@ function splitsTypedCash(rest: Panel | 'card'): boolean {
   return did
 }
 
-/** Pays the total by card: stores the order as waiting, then asks the device. Retries after a declined card. */
+/**
+ * Pays the total by card: stores the order as pending, then starts the charge on the device. After a declined card,
+ * retries the charge.
+ */
 export function payByCard(): void {
   const { sale } = useTill.getState()
   if (sale.step === 'device' && sale.is === 'declined') {
@@ -57,7 +63,7 @@ export function payByCard(): void {
   void payments.take({ way: 'card', tenders: [tender] })
 }
 
-/** Opens the form of a way to pay. Its key does not close it again, since the next Enter would then sell for cash. */
+/** Opens a payment method's form. Pressing its key again does not close it, since the next Enter would then sell for cash. */
 export function openPanel(panel: Panel): void {
   if (useTender.getState().panel !== panel && (!canTender() || splitsTypedCash(panel))) return
   clearDigits()
@@ -70,9 +76,9 @@ export function payParts(parts: readonly SplitPayment[]): void {
   if (!canTender()) return
   const tenders = counterTendersOf(parts)
   if (exchangeNow()) {
-    // No order has these parts before the exchange is made, so they stay here as they were handed over.
+    // The parts are not on any order until the exchange completes, so keep them here as entered.
     useTender.setState({ panel: 'split', parts })
-    // The split has Enter, so it answers the question about too few tickets.
+    // The split form handles Enter, so it also confirms the warning about too few tickets.
     settleExchange({ payments: tenders }, useNotice.getState().notice?.remedy?.does === 'settle-exchange')
     return
   }

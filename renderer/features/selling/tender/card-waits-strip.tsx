@@ -4,7 +4,7 @@ import { tenderText } from '../../../ui/text'
 
 const text = tenderText.card.elsewhere
 
-/** On every other screen, while the counter waits for a card's answer. */
+/** Shown on all other screens while the counter has a card payment pending. */
 export function CardWaitsStrip() {
   const back = (
     <Link href="/counter" className="whitespace-nowrap text-accent text-label underline">

@@ -28,7 +28,7 @@ export function CashButton({ bill, currency, tender }: CashButtonProps) {
   const isHolding = useTill(state => state.underWay > 0)
   const selling = useSelling()
   const timeZone = useTimeZone()
-  // A notice's offer, an open form and the undo question all have priority for Enter.
+  // A notice's offer, an open form and the undo prompt all take priority for Enter.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const isTaken = useIsEnterTaken()
   const isBusy = useLasting(isHolding || sale.step === 'paying' || sale.step === 'exchanging', unnoticedMs)
@@ -84,7 +84,7 @@ interface Locked {
 }
 
 function whyLocked(bill: Bill, sale: CurrentSale, selling: SellingStatus): Locked | undefined {
-  // A pending payment shows as busy until it is answered, whatever the cluster's state.
+  // A pending payment shows as busy until it gets a response, regardless of the cluster's state.
   if (sale.step === 'paying' || sale.step === 'exchanging') return undefined
   if (selling.is !== 'possible') return { why: selling.is, since: selling.since }
   if (sale.step === 'checking') return { why: 'checking', since: sale.attempt.sentAt }

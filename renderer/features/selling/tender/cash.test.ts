@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { typedNext, typedTender } from './cash'
 
 describe('typedTender', () => {
-  it('takes the exact sum when nothing was typed', () => {
+  it('uses the exact total when nothing is typed', () => {
     expect(typedTender('', 17_450, 'EUR')).toEqual({ says: 'enough', tenderedMinor: 17_450, changeMinor: 0 })
   })
-  it('says what is given back, and what is missing', () => {
+  it('reports the change or the shortfall', () => {
     expect(typedTender('200', 17_450, 'EUR')).toEqual({
       says: 'enough',
       tenderedMinor: 20_000,
@@ -17,7 +17,7 @@ describe('typedTender', () => {
 })
 
 describe('typedNext', () => {
-  it('ignores a key that no amount has', () => {
+  it('ignores a key that cannot be part of an amount', () => {
     expect(typedNext('7.5', '0', 'EUR')).toBe('7.50')
     expect(typedNext('7.50', '5', 'EUR')).toBe('7.50')
     expect(typedNext('7.', ',', 'EUR')).toBe('7.')

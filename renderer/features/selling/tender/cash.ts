@@ -8,7 +8,7 @@ export type TypedTender =
   | { says: 'too-little'; missingMinor: number }
   | { says: 'no-amount' }
 
-/** Nothing typed means the exact sum. @param spareMinor change that the cashier still holds, which pays first */
+/** Empty input means the exact total. @param spareMinor change that the cashier still holds, which is applied first */
 export function typedTender(
   typed: string,
   exactMinor: number,
@@ -17,13 +17,13 @@ export function typedTender(
 ): TypedTender {
   const totalMinor = inCash(exactMinor, currency) - spareMinor
   const tenderedMinor = typed === '' ? Math.max(0, totalMinor) : typedMinor(typed, currency)
-  // Zeros in front come from a card's code that the scanner has sent too slowly.
+  // Leading zeros indicate a card code that the scanner sent too slowly.
   if (tenderedMinor === undefined || /^0\d/.test(typed)) return { says: 'no-amount' }
   if (tenderedMinor < totalMinor) return { says: 'too-little', missingMinor: totalMinor - tenderedMinor }
   return { says: 'enough', tenderedMinor, changeMinor: tenderedMinor - totalMinor }
 }
 
-/** `typed` after one more key; unchanged when the result could not become an amount of this currency. */
+/** Appends a key to `typed`, unless the result could not become a valid amount in this currency. */
 export function typedNext(typed: string, key: string, currency: string): string {
   const next = typed + key
   return typedMinor(next, currency) === undefined ? typed : next

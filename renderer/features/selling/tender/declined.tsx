@@ -23,14 +23,14 @@ const NotCharged = loadedLater('NotCharged', () => import('./driven-card'), Noth
 interface DeclinedCard {
   paymentId: string | undefined
   cardMinor: number
-  /** The cash that was handed over beside the card. */
+  /** The cash handed over in addition to the card payment. */
   cashMinor: number
-  /** What is left of that cash after its own part. */
+  /** The change left from that cash after paying the cash part. */
   changeMinor: number
   currency: string
 }
 
-/** Says that a card has not paid, and which cash the cashier holds, above the other ways to pay. */
+/** Shown above the other payment methods: reports that the card was declined, and how much cash the cashier is holding. */
 export function DeclinedFrame({ card, children }: { card: DeclinedCard; children: ReactNode }) {
   const { paymentId, cardMinor, cashMinor, currency } = card
   const refused = pageTill.drivenDevice.useRefused(last =>
@@ -65,13 +65,13 @@ export function DeclinedFrame({ card, children }: { card: DeclinedCard; children
 
 interface InsteadProps {
   card: DeclinedCard
-  /** Its `tenderedMinor` is only the further cash. */
+  /** The part's `tenderedMinor` includes only the additional cash. */
   onCash(part: SplitPayment & { method: 'cash' }): void
   onCard(): void
   onLetGo(): void
-  /** Where the basket can still change, Esc returns to it. */
+  /** If the basket can still be edited, Esc returns to it. */
   onBack?(): void
-  /** The words of the button that gives the payment up. */
+  /** The label of the button that abandons the payment. */
   children: ReactNode
 }
 

@@ -23,14 +23,14 @@ interface DevicePrompt {
   number: string
   /** The explanation shown to the cashier for a real device. */
   why?: string
-  /** Nobody has asked the device yet, so a driven terminal is asked while this is shown. */
+  /** The charge has not started yet, so an integrated card terminal is asked to charge while this is shown. */
   chargesItself?: boolean
   onWord(word: DeviceResult): void
-  /** What else belongs to this payment. */
+  /** Additional content for this payment. */
   children?: ReactNode
 }
 
-/** Shows what a driven terminal is doing. For another device, takes its result from the cashier. */
+/** Shows the status of an integrated card terminal. For other devices, lets the cashier enter the result. */
 export function DeviceAnswers({ kind, ...asked }: DevicePrompt & { kind: CardDeviceKind }) {
   if (kind === 'driven') return <AtDriven {...asked} />
   return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} />

@@ -19,7 +19,7 @@ interface AtDrivenProps {
   children?: ReactNode
 }
 
-/** What the driven terminal is doing with a card. The cashier can only abort. */
+/** The integrated card terminal's progress with a card. The cashier can only abort. */
 export function AtDriven({ card, amount, chargesItself = false, onWord, children }: AtDrivenProps) {
   const status = useCardDesk(({ running }) =>
     running?.taskId === card.paymentId ? running.status : 'working',
@@ -46,7 +46,10 @@ export function AtDriven({ card, amount, chargesItself = false, onWord, children
   )
 }
 
-/** Has the terminal charge the card. After a reload, the same call joins the charge or gets its outcome. */
+/**
+ * Asks the card terminal to charge the card. After a reload, the same call attaches to the running charge or returns its
+ * outcome.
+ */
 function useCharge(isWanted: boolean, { orderId, paymentId }: AskedCard, onWord: AtDrivenProps['onWord']) {
   const latest = useRef(onWord)
   latest.current = onWord
@@ -60,7 +63,7 @@ function useCharge(isWanted: boolean, { orderId, paymentId }: AskedCard, onWord:
   }, [isWanted, orderId, paymentId])
 }
 
-/** Says why the driven terminal has not charged a card, above the other ways to pay. */
+/** Shown above the other payment methods: explains why the integrated card terminal did not charge the card. */
 export function NotCharged(props: { amount: string; outcome: NotDone; children: ReactNode }) {
   const { what, next } = cardProblemSentence(props.outcome)
   return (

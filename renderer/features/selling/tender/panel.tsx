@@ -5,9 +5,9 @@ import { type OwnKeys, useOwnKeys } from '../../../ui/use-own-keys'
 import { showPanel } from './tender-store'
 
 /**
- * The form for one way to pay. It replaces the tender; Esc goes back to the notes. It takes Enter wherever the focus
- * is, since Enter would otherwise sell for cash. It ignores keys while hidden (selling is stopped, or a lost answer is
- * being checked).
+ * The form for one payment method. It replaces the tender; Esc goes back to the banknotes. It handles Enter wherever the
+ * focus is, since Enter would otherwise sell for cash. It ignores keys while hidden (when selling is stopped or a lost
+ * response is being checked).
  */
 export function TenderPanel(props: {
   title: string

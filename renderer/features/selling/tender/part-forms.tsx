@@ -38,7 +38,7 @@ export function GiftCode(props: {
       const unknown = text.noSuchGift(asked.length > 40 ? `${asked.slice(0, 40)}…` : asked)
       setProblem(mayBeLost ? `${unknown} ${text.giftMayBeLost}` : unknown)
     }
-    // The next code replaces one that was refused.
+    // Select the rejected code, so that the next one replaces it.
     field.current?.select()
   })
   const look = (event: FormEvent) => {
@@ -80,7 +80,7 @@ export function GiftCode(props: {
   )
 }
 
-/** Asks what the bank statement says about a transfer. It may stay empty. */
+/** Asks for a transfer's optional reference, as shown on the bank statement. */
 export function TransferReference({ onGiven }: { onGiven(reference: string): void }) {
   const [reference, setReference] = useState('')
   const add = (event: FormEvent) => {

@@ -22,18 +22,21 @@ import { WayButton } from './ways'
 
 const forms = ['split', 'gift', 'transfer'] as const
 
-/** The counter asks the card. There Enter would confirm another customer's card, or her split would be lost. */
+/**
+ * Card payments run at the counter, so block them if Enter there would confirm another customer's card, or if that
+ * customer's split payment would be lost.
+ */
 function whyNoCard(): string | undefined {
   if (useTill.getState().sale.step === 'device') return tenderText.card.otherOpen
   return counterTender.getState().parts.length > 0 ? tenderText.split.isOpen : undefined
 }
 
-/** The counter's ways to pay, with its keys, for money that is taken on an order's page. */
+/** The counter's payment methods and keys, for taking payments on an order's page. */
 export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, onPay }: PayPanelProps) {
   const [useTender] = useState(() => createTender(about))
   const panel = useTender(state => state.panel)
   const typed = useDesk(state => state.typed)
-  // Parts from an earlier visit to this order stand where the cashier expects exact cash.
+  // Parts left from an earlier visit to this order appear where the cashier expects the exact cash option.
   const [oldParts] = useState(() => useTender.getState().parts)
   const cash = useCashKeys(currency)
   const [problem, setProblem] = useState<string>()
@@ -69,7 +72,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   }
   const ways = {
     Enter() {
-      // The last digit may not have been drawn yet.
+      // Read from the store, since the last digit may not have rendered yet.
       const now = typedTender(useDesk.getState().typed, totalMinor, currency)
       if (now.says === 'enough' && cash.isMeant()) payCash(now.tenderedMinor)
     },

@@ -48,7 +48,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
   const at = instantAt(until, timeZone)
   const isPast = at === undefined || at <= Date.now()
   const isLate = at !== undefined && starts.some(start => Date.parse(start) < at)
-  // A buyer's name is not copied onto the order: an erasure could not take it out of the journal.
+  // Do not copy a buyer's name onto the order, because erasing their data could not remove it from the journal.
   const isNameMissing = name.trim() === '' && !buyer
   const nameProblem = isNameMissing
     ? isTried
@@ -57,7 +57,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
     : name.trim().length > mostName
       ? text.nameTooLong(mostName)
       : undefined
-  // People type the number straight after the name.
+  // People often type the phone number straight after the name.
   const [, bareName = name, phoneInName = phone] = (phone.trim() === '' && nameAndPhone.exec(name)) || []
   const who = { customerName: bareName.trim() || undefined, customerPhone: phoneInName.trim() || undefined }
   const submit = (event: FormEvent) => {

@@ -8,7 +8,7 @@ const names = (starts: string[]) =>
     choice.kind === 'before' ? `-${choice.minutes}` : `+${choice.hours}h`,
   )
 
-it('offers an hour before the first event of the basket, and hours from now that are before it', () => {
+it('offers an hour before the basket’s first event, and durations from now that end before it', () => {
   expect(names([inHours(72), inHours(7)])).toEqual(['-60', '-30', '-10', '+1h'])
   expect(names([inHours(1.5)])).toEqual(['-60', '-30', '-10', '+1h'])
 })

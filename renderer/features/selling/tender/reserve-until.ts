@@ -4,13 +4,14 @@ export type UntilChoice =
   | { kind: 'in'; hours: number; at: number }
 
 const minuteMs = 60_000
-/** Nobody gets to the window in less. */
+/** Customers cannot reach the box office in less time than this. */
 const shortestMs = 15 * minuteMs
 
 /**
- * The quick choices for the end of a reservation: 60, 30 and 10 minutes before the first event, or else its start, if the
- * customer can come by then; and some hours after `now` (epoch milliseconds), if before that event.
- * @param starts instants of the events in the basket
+ * The quick choices for when a reservation expires. These are 60, 30 and 10 minutes before the first event (or else its
+ * start), if the customer can arrive by then, and a few hours after `now` (epoch milliseconds), if that is before the
+ * event.
+ * @param starts the start times of the events in the basket
  */
 export function untilChoices(starts: readonly string[], now: number): UntilChoice[] {
   const first = Math.min(...starts.map(start => Date.parse(start)))

@@ -16,10 +16,13 @@ import type { TenderStore } from './tender-store'
 const text = tenderText.split
 const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
-/** A payment in parts: cash, cards, gift cards, until nothing is due. A gift card alone is one part, too. */
+/**
+ * A split payment: adds cash, cards and gift cards until nothing is due. A single gift card is also handled as a split
+ * with one part.
+ */
 export function SplitPanel(props: {
   useTender: TenderStore
-  /** The words of the last button. Default: sell. */
+  /** The label of the final button. Defaults to the label for selling. */
   confirm?: string
   takesTransfer?: boolean
   totalMinor: number
@@ -27,7 +30,7 @@ export function SplitPanel(props: {
   isShown: boolean
   isBusy: boolean
   cards?: 'one' | 'any'
-  /** Change from cash that was taken beside a declined card. */
+  /** Change from cash that was taken alongside a declined card. */
   spareMinor?: number
   onPay(parts: readonly SplitPayment[]): void
 }) {
@@ -51,7 +54,7 @@ export function SplitPanel(props: {
   const amount = useRef<HTMLInputElement>(null)
   const left = dueMinor(fitting, totalMinor)
   const isPaid = left === 0 && fitting.length > 0
-  // Once all is covered, digits are the cash that was handed over, as in any other sale.
+  // Once the total is covered, typed digits are the cash received, as in any other sale.
   const handed = useDesk(state => (isPaid ? state.typed : ''))
   const withHanded =
     handed === '' ? fitting : withCashHanded(fitting, typedMinor(handed, currency) ?? 0, currency)
@@ -97,9 +100,9 @@ export function SplitPanel(props: {
     else if (isAsking || parts.length === 0) showPanel('notes')
     else takeBack(parts.length - 1)
   }
-  /** A second Enter behind a cash part would put all the rest on cash too. */
+  /** An accidental second Enter after a cash part would pay the whole remainder in cash too. */
   const isBounce = () => typed === '' && parts.at(-1)?.method === 'cash' && isStrayEnter()
-  /** A click may have taken the focus from the amount. */
+  /** A click may have moved the focus away from the amount field. */
   const typeAmount = (digit: string) => () => {
     setTyped(before => before + digit)
     amount.current?.focus()
@@ -119,7 +122,7 @@ export function SplitPanel(props: {
         does: back,
         says: isAsking || parts.length === 0 || handed !== '' ? tenderText.back : text.takeLastBack,
       }}
-      // The code of a gift card is looked up in a form of its own.
+      // A gift card's code is looked up in a separate form.
       keys={isAsking && !isPaid ? (parts.length > 0 ? { F9: keys.F9 } : {}) : keys}
     >
       {parts.length > 0 && (

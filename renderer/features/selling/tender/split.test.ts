@@ -13,7 +13,7 @@ function taking(...steps: [further: Parameters<typeof withPart>[2], askedMinor?:
 }
 
 describe('withPart', () => {
-  it('takes all that is left where nothing is typed', () => {
+  it('uses the whole remainder when nothing is typed', () => {
     const parts = taking([{ method: 'cash' }, 100_00], [{ method: 'card' }])
     expect(parts).toEqual([
       { method: 'cash', amountMinor: 100_00, tenderedMinor: 100_00 },
@@ -22,13 +22,13 @@ describe('withPart', () => {
     expect(dueMinor(parts, total)).toBe(0)
   })
 
-  it('gives change of cash, and of nothing else', () => {
+  it('gives change only for cash', () => {
     const parts = taking([{ method: 'card' }, 155_00], [{ method: 'cash' }, 20_00])
     expect(cashOf(parts)).toEqual({ tenderedMinor: 20_00, changeMinor: 5_00 })
     expect(withPart([], total, { method: 'card' }, 170_01)).toEqual({ refused: 'too-much' })
   })
 
-  it('takes no more from a gift card than is on it, and each card once', () => {
+  it('takes at most a gift card’s balance, and accepts each card once', () => {
     const parts = taking([{ method: 'gift', gift }])
     expect(parts).toEqual([{ method: 'gift', amountMinor: 50_00, code: 'GIFT1', balanceMinor: 50_00 }])
     expect(withPart(parts, total, { method: 'gift', gift })).toEqual({ refused: 'gift-twice' })
@@ -37,7 +37,7 @@ describe('withPart', () => {
     })
   })
 
-  it('takes several cards, and one where an exchange is paid', () => {
+  it('accepts several cards, but only one for an exchange', () => {
     const halves = taking([{ method: 'card' }, 85_00], [{ method: 'card' }])
     expect(halves).toEqual([
       { method: 'card', amountMinor: 85_00 },
@@ -47,7 +47,7 @@ describe('withPart', () => {
     expect(withPart(card, total, { method: 'card' }, undefined, 'one')).toEqual({ refused: 'one-card' })
   })
 
-  it('refuses nothing, less than nothing, and what is no longer due', () => {
+  it('rejects zero, negative amounts and amounts no longer due', () => {
     expect(withPart([], total, { method: 'cash' }, 0)).toEqual({ refused: 'no-amount' })
     expect(withPart([], total, { method: 'cash' }, -5)).toEqual({ refused: 'no-amount' })
     expect(withPart(taking([{ method: 'cash' }]), total, { method: 'cash' }, 1)).toEqual({
@@ -56,13 +56,13 @@ describe('withPart', () => {
   })
 })
 
-it('tells the terminal a gift card’s code and no balance', () => {
+it('sends the terminal a gift card’s code but not its balance', () => {
   expect(tendersOf(taking([{ method: 'gift', gift }]))).toEqual([
     { method: 'gift', amountMinor: 50_00, code: 'GIFT1' },
   ])
 })
 
-it('works the parts out again when the total changes', () => {
+it('recalculates the parts when the total changes', () => {
   const parts = taking([{ method: 'gift', gift }], [{ method: 'cash' }, 150_00])
   const paying = (totalMinor: number) => fitted(parts, totalMinor).map(({ amountMinor }) => amountMinor)
   expect(paying(total)).toEqual([50_00, 120_00])
@@ -73,7 +73,7 @@ it('works the parts out again when the total changes', () => {
   )
 })
 
-it('pays an exchange’s declined card from the change in hand', () => {
+it('covers an exchange’s declined card with the change in hand', () => {
   const cash = (amountMinor: number, tenderedMinor: number) => ({
     method: 'cash' as const,
     amountMinor,

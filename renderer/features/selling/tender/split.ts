@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { amountMinor } from '#shared/base/money'
 import { inCash } from '../../../stores/terminal'
 
-/** A part of a payment, as the cashier put it together. `tenderedMinor`: the cash that was handed over for it. */
+/** One part of a split payment, as entered by the cashier. `tenderedMinor` is the cash handed over for it. */
 export const part = z.discriminatedUnion('method', [
   z.object({ method: z.literal('cash'), amountMinor, tenderedMinor: amountMinor }),
   z.object({ method: z.literal('card'), amountMinor }),
@@ -11,7 +11,7 @@ export const part = z.discriminatedUnion('method', [
 ])
 export type SplitPayment = z.infer<typeof part>
 
-/** A gift card as it was looked up. */
+/** The result of a gift card lookup. */
 export interface LookedUpGift {
   code: string
   balanceMinor: number
@@ -30,14 +30,14 @@ export type PartRefused =
 
 const mostParts = 10
 
-/** What is left to pay. */
+/** The amount left to pay. */
 export function dueMinor(parts: readonly SplitPayment[], totalMinor: number): number {
   return totalMinor - parts.reduce((sum, part) => sum + part.amountMinor, 0)
 }
 
 /**
- * The parts for a total that has changed since they were entered: none pays more than is left, and cash that was change
- * pays first. A part that is not needed at all stays whole, so that the cashier sees it and gives it back.
+ * Refits the parts to a total that has changed since they were entered. No part pays more than the remainder, and any
+ * change is applied first. A part that is no longer needed is left intact, so that the cashier sees it and returns it.
  */
 export function fitted(parts: readonly SplitPayment[], totalMinor: number, currency = ''): SplitPayment[] {
   let leftMinor = totalMinor
@@ -51,7 +51,7 @@ export function fitted(parts: readonly SplitPayment[], totalMinor: number, curre
   })
 }
 
-/** The parts, with this sum as what was handed over for the last cash. Undefined if it does not cover such a part. */
+/** Sets the cash received for the last cash part. Returns undefined if there is no such part or the amount does not cover it. */
 export function withCashHanded(
   parts: readonly SplitPayment[],
   tenderedMinor: number,
@@ -78,8 +78,8 @@ export function withCashInstead(
 }
 
 /**
- * The parts and their change, where the cashier still holds `spareMinor` of change. If that covers the last cash part,
- * and no larger note was typed for it, nothing more is handed over.
+ * The parts and their change, given that the cashier still holds `spareMinor` in change. If that covers the last cash
+ * part and no larger note was typed for it, no further cash is needed.
  */
 export function withSpare(parts: readonly SplitPayment[], spareMinor: number, currency = '') {
   const last = parts.findLast(part => part.method === 'cash')
@@ -164,6 +164,6 @@ export function tendersOf(parts: readonly SplitPayment[]) {
   })
 }
 
-/** The same for a basket, whose panel offers no transfer. */
+/** `tendersOf` for a basket, whose panel does not offer bank transfers. */
 export const counterTendersOf = (parts: readonly SplitPayment[]) =>
   tendersOf(parts).filter(tender => tender.method !== 'transfer')

@@ -4,7 +4,7 @@ import { goodsInShort } from '../../../sale/rules/goods'
 import { inCash } from '../../../stores/terminal'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 
-/** The breakdown of the total: tickets, discounts, fees and goods. Nothing where the total is the tickets alone. */
+/** The breakdown of the total: tickets, discounts, fees and goods. Renders nothing if the total is just the tickets. */
 export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
   const { ticketsMinor, totalMinor, ticketCount, itemCount, goods, discounts, fees } = bill
   const cashMinor = inCash(totalMinor, currency)

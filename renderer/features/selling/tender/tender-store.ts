@@ -8,12 +8,12 @@ import { formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
 import { cashOf, type SplitPayment, part } from './split'
 
-/** The tender's content: the banknotes, or the form of another way to pay. `declined`: after an exchange's card. */
+/** The tender's content: the banknotes, or another payment method's form. `declined` follows an exchange's declined card. */
 export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice' | 'declined'
 
 export interface TenderState {
   panel: Panel
-  /** The parts of a split payment, as they were entered. They stay until somebody removes them, or the sale is over. */
+  /** The parts of a split payment, as entered. They are kept until the cashier removes them or the sale ends. */
   parts: readonly SplitPayment[]
 }
 
@@ -24,18 +24,18 @@ export const partsKept = (about: string): SplitPayment[] =>
   recalled(sessionStorage, storageName(about), z.array(part)) ?? []
 const storageName = (about: string) => `ticketcd.parts.${about}`
 
-/** The state of one payment's panel. @param about names what is paid */
+/** The state of one payment's panel. @param about identifies the payment */
 export function createTender(about: string, parts = partsKept(about)) {
   const store = create<TenderState>(() => (parts.length > 0 ? { panel: 'split', parts } : atRest))
   store.subscribe(now => sessionStorage.setItem(storageName(about), JSON.stringify(now.parts)))
   return Object.assign(store, {
-    /** While there are parts, the split stands in for the banknotes. */
+    /** While there are parts, the split form replaces the banknotes. */
     show: (panel: Panel) =>
       store.setState(now => ({ panel: panel === 'notes' && now.parts.length > 0 ? 'split' : panel })),
     end: () => store.setState(atRest),
     /**
-     * Cash that was typed and is too little becomes a part of a split, and the rest goes the chosen way.
-     * @returns whether it did
+     * If the typed cash is less than the total, makes it one part of a split and pays the rest by the chosen method.
+     * @returns whether a split was started
      */
     splitTypedCash(leftMinor: number, currency: string | undefined, rest: Panel | 'card'): boolean {
       const minor = currency && typedMinor(useDesk.getState().typed, currency)
@@ -60,11 +60,11 @@ const isExchanging = () => exchangeInForce(useExchange.getState()) !== undefined
 const isPaying =
   isExchanging() || isTillInUse(useTill.getState()) || useTill.getState().sale.step === 'device'
 
-/** The panel of the counter's basket. */
+/** The payment panel for the counter's basket. */
 export const useTender = createTender('basket', isPaying ? undefined : [])
 export const showPanel = useTender.show
 
-/** The currency of the parts. A basket that has ended no longer says it. */
+/** The currency of the parts, kept here because it is no longer available once the basket has ended. */
 let currency: string | undefined
 function noteCurrency() {
   if (useTender.getState().parts.length > 0) currency = currentBill().currency ?? currency
@@ -72,7 +72,7 @@ function noteCurrency() {
 useTender.subscribe(noteCurrency)
 useTill.subscribe(noteCurrency)
 
-/** Says that a split has ended, unless its order was made. */
+/** Warns that a split payment was abandoned, unless its order was created. */
 function tellUnpaid(parts: readonly SplitPayment[], orderId: string | undefined) {
   const { sale, lastSale } = useTill.getState()
   if (sale.step !== 'open' || (lastSale && lastSale.orderId === orderId)) return
@@ -92,17 +92,17 @@ useTill.subscribe((now, before) => {
     (isTillInUse(before) && !isTillInUse(now) && !isExchanging())
   const { parts } = useTender.getState()
   const isOfBasket = ['open', 'paying'].includes(before.sale.step) && now.sale.step !== 'device'
-  // The notice that says why the basket has ended comes first.
+  // Deferred, so that the notice explaining why the basket ended appears first.
   if (isOver && isOfBasket && parts.length > 0) setTimeout(() => tellUnpaid(parts, before.orderId))
   if (isOver) useTender.end()
 })
 
-// An exchange's parts end with it, not with its basket.
+// An exchange's parts are cleared when the exchange ends, not when its basket does.
 useExchange.subscribe((now, before) => {
   if (exchangeInForce(before) && !exchangeInForce(now)) useTender.end()
 })
 
-// However an exchange ends, it must know which cash goes back.
+// Record the cash in hand on the exchange, so that it can be returned however the exchange ends.
 useTender.subscribe(({ parts }) => {
   const exchange = exchangeInForce(useExchange.getState())
   if (!exchange?.order) return
@@ -111,7 +111,7 @@ useTender.subscribe(({ parts }) => {
   useExchange.setState({ exchange: { ...exchange, inHand } })
 })
 
-// An exchange's card that has paid nothing leaves the split. The other parts stay.
+// Remove an exchange's uncharged card from the split, and keep the other parts.
 useExchange.subscribe(({ exchange: now }, { exchange: before }) => {
   if (before?.stands.is !== 'card' || now?.stands.is !== 'choosing') return
   useTender.setState(({ parts }) => ({ parts: parts.filter(({ method }) => method !== 'card') }))

@@ -23,7 +23,7 @@ import { Ways } from './ways'
 /** Until an event is chosen, the tender shows this currency's notes to keep its layout. */
 const fallbackCurrency = 'EUR'
 
-/** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
+/** The amount due and the payment methods. Pinned to the bottom, so it never scrolls. */
 export function Tender({ bill }: { bill: Bill }) {
   const { itemCount } = bill
   const venueCurrency = useInventory(state =>
@@ -92,9 +92,10 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   const isToolOpen = useBasketTool(
     ({ tool }) => addsGoods(tool) || tool === 'buyer' || (tool !== undefined && bill.ticketCount > 0),
   )
-  // A form is only hidden, and keeps its input, while a tool is open, selling is stopped or a lost answer is being checked.
+  // While a tool is open, selling is stopped or a lost response is being checked, the form is only hidden and keeps its
+  // input.
   const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0 && !isToolOpen
-  // In the list of goods, Alt+G sells a gift card, and so does not pay with one.
+  // In the goods list, Alt+G sells a gift card instead of paying with one.
   const isChoosingGoods = useBasketTool(({ tool }) => addsGoods(tool))
   const tender = typedTender(typed, bill.totalMinor, currency)
   return (

@@ -9,9 +9,9 @@ import { typedNext } from './cash'
 import { Problem } from './panel'
 
 /**
- * For a panel that takes cash where the counter's own keys are off. Digits type the cash received. A price key belongs to the
- * next customer: it drops the digits, says why it does nothing, and holds the next Enter back.
- * @param others further keys of the counter that are treated like a price key
+ * Keys for a panel that takes cash while the counter's own keys are disabled. Digits enter the cash received. A price key
+ * is meant for the next customer, so it clears the digits, explains why it was ignored and blocks the next Enter.
+ * @param others other counter keys to treat like price keys
  */
 export function useCashKeys(
   currency: string,
@@ -27,7 +27,7 @@ export function useCashKeys(
     key,
     () => useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) })),
   ])
-  // Digits before a price key were a number of tickets. Before any other key they are the cash, and stay.
+  // Digits before a price key were a ticket count. Before any other key they are the cash received, and are kept.
   function ignoreWithCount() {
     clearDigits()
     ignore()

@@ -11,10 +11,10 @@ import { useTender } from './tender-store'
 
 const others = ['split', 'gift', 'reserve', 'invoice'] as const
 
-/** An exchange must be paid at once: no reservation, no invoice. */
+/** An exchange must be paid immediately, so reservations and invoices are not offered. */
 const ofAnExchange = ['split', 'gift'] as const
 
-/** The ways to pay beside cash, each with its key. Goods without tickets are paid at once too. */
+/** The non-cash payment methods, each with its key. Goods without tickets must also be paid for immediately. */
 export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: boolean }) {
   const panel = useTender(state => state.panel)
   const isExchanging = useExchangeNow() !== undefined

@@ -3,7 +3,7 @@ import { Callout } from '../../../ui/banner'
 import { format } from '../../../ui/text'
 import { firstStartText as text } from '../../../ui/text/later'
 
-/** Says where the law asks more of a till than this one does, before anybody sells with it. */
+/** Before any sale is made, lists the countries whose legal requirements for tills this one does not meet. */
 export function Countries() {
   const names = new Intl.DisplayNames(format.locale, { type: 'region' })
   const barred = barredCountries

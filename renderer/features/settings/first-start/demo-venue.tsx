@@ -13,7 +13,7 @@ async function loadDemo(): Promise<void> {
   try {
     await setUpDemo()
   } finally {
-    // Also if somebody else set the venue up first: this screen no longer applies then.
+    // Refresh even if another user set up the venue first, since this screen then no longer applies.
     await refreshWelcome()
   }
 }

@@ -17,7 +17,7 @@ const emptyDraft: AccountDraft = { name: '', username: '', password: '' }
 
 async function makeAdmin(draft: AccountDraft): Promise<void> {
   try {
-    // The first admin arrives there as soon as they are signed in.
+    // The first admin lands on this page as soon as they are signed in.
     navigate(setupPath)
     await setUp({ ...draft, name: draft.name.trim(), username: draft.username.trim() })
     if (language !== allEnglish.books)
@@ -26,12 +26,12 @@ async function makeAdmin(draft: AccountDraft): Promise<void> {
         wanted: { books: language, tickets: language, names: [] },
       })
   } finally {
-    // Also if somebody else set the venue up first: this screen no longer applies then.
+    // Refresh even if another user set up the venue first, since this screen then no longer applies.
     await refreshWelcome()
   }
 }
 
-/** The first admin of an empty cluster. */
+/** Creates the first admin of an empty cluster. */
 export function FirstAdminForm() {
   const { draft, problems, set, action, submit } = useForm({
     blank: () => emptyDraft,

@@ -9,7 +9,7 @@ import { Countries } from './countries'
 import { DemoVenue } from './demo-venue'
 import { FirstAdminForm } from './first-admin-form'
 
-/** An empty cluster: the first admin is made here, the till joins a venue, or the demo is loaded. */
+/** Shown for an empty cluster. The user can create the first admin, join an existing venue or load the demo. */
 export function FirstStartScreen() {
   return (
     <main className="relative grid min-h-0 grow place-content-center-safe overflow-y-auto p-8">

@@ -4,7 +4,7 @@ import { NumberField } from '../../../ui/number-field'
 import { settingsText } from '../../../ui/text/later'
 import type { FormProblems } from '../../../ui/use-form'
 
-/** Where a device is in the network, as it was typed. */
+/** A device's network address, as typed. */
 interface TypedAddress {
   host: string
   port: string
@@ -26,7 +26,7 @@ export function addressProblems(typed: TypedAddress): FormProblems {
 interface AddressFieldsProps {
   draft: TypedAddress
   problems: FormProblems
-  /** Where the device shows its address. */
+  /** Explains where to find the address on the device. */
   hint: string
   set(part: Partial<TypedAddress>): void
 }

@@ -3,11 +3,11 @@ import { create } from 'zustand'
 
 const useAsked = create<{ card?: string; label?: string | undefined }>(() => ({}))
 
-/** Has a card focus its field of this label once it is shown. Without a label, no field gets the focus. */
+/** Makes a card focus the field with this label once it is shown. Without a label, no field is focused. */
 export const askForField = (card: string, label: string | undefined): void =>
   useAsked.setState({ card, label })
 
-/** The ref for a card's box. A label that no field has, such as the card's title, stands for the first field. */
+/** The ref for a card's container. If no field has the label (the card's title, say), the first field is focused. */
 export function useAskedField(card: string) {
   const asked = useAsked()
   const box = useRef<HTMLDivElement>(null)

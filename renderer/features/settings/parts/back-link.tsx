@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { Link } from 'wouter'
 
-/** The arrow before a page's title. `label` says where it leads. */
+/** The back arrow before a page's title. `label` names its destination. */
 export function BackLink({ href, label }: { href: string; label: string }) {
   return (
     <Link

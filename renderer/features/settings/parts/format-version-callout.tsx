@@ -11,7 +11,7 @@ import { useAction } from '../../../ui/use-action'
 const text = eventsText.priceTypes
 const raise = async () => void (await terminal.settings.raiseFormatVersion({}))
 
-/** Says `why` a price or a plan needs a higher level of the venue. An admin can raise it without leaving the page. */
+/** Explains `why` a price or plan needs a higher data format version. An admin can upgrade without leaving the page. */
 export function FormatVersionCallout({ why, onRaised }: { why: string; onRaised?(): unknown }) {
   const isAdmin = mayCall('admin', useUser()?.role)
   const [isAsking, setAsking] = useState(false)

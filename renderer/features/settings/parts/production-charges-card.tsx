@@ -19,7 +19,7 @@ const { problems: say } = settingsText
 
 type ChargesDraft = Record<'rate' | 'taxName' | 'fee' | 'feeName', string>
 
-/** Sets a production's own tax rate and fee. An empty amount follows the venue. */
+/** Sets a production's own tax rate and fee. An empty field falls back to the venue's setting. */
 export function ProductionChargesCard(props: { productionId: string; currency: string }) {
   const { productionId } = props
   const venue = useTerminal(({ welcome }) => welcome?.charges) ?? {}

@@ -15,7 +15,7 @@ export function SaveBar({
   label: string
   says: ReactNode
   state: ActionState
-  /** Questions about the saving. */
+  /** Confirmation prompts shown above the bar. */
   above?: ReactNode
   children: ReactNode
 }) {

@@ -11,7 +11,7 @@ interface ChangedCard {
 }
 
 interface CardsPage {
-  /** @returns a function to call when the card has no change any more */
+  /** @returns a function to call when the card is no longer dirty */
   changed(card: ChangedCard): () => void
   saved(says: string): void
   saveAll(): void
@@ -26,7 +26,10 @@ export function useCardsPage(): CardsPage {
   return page
 }
 
-/** Gives the cards of a page one button. A card that is wrong or refused keeps its change, and the bar goes on naming it. */
+/**
+ * Gives a page's cards a single save button. A card that is invalid or rejected keeps its changes and stays listed in the
+ * bar.
+ */
 export function SavedTogether({ children }: { children: ReactNode }) {
   const [cards, setCards] = useState<readonly ChangedCard[]>([])
   const [outcome, setOutcome] = useState('')

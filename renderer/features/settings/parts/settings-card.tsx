@@ -9,31 +9,31 @@ import { useCardsPage } from './saved-together'
 
 export interface SettingsCardProps {
   title: string
-  /** The card differs from the saved settings. Only then can it be saved. */
+  /** Whether the card has unsaved changes. It can only be saved if it does. */
   isDirty: boolean
   state: ActionState
-  /** The problems of the typed values, by field name. */
+  /** Validation errors, by field name. */
   findProblems?(): FormProblems
   onSave(): Promise<unknown>
   /** The settings apply to this till only, not to every till. */
   ofTill?: boolean
-  /** What the page says after saving, where only a part applies to every till. */
+  /** The confirmation shown after saving, if only some of the settings apply to every till. */
   savedAs?: string | undefined
   aside?: ReactNode
-  /** At the foot of the card. */
+  /** Rendered in the card's footer. */
   actions?: ReactNode
   /** If set, the card is read-only and shows this reason. */
   locked?: string | undefined
   children(problems: FormProblems): ReactNode
 }
 
-/** A group of settings that is saved as one, by the button of its page. */
+/** A group of settings that are saved together by the page's save button. */
 export function SettingsCard(props: SettingsCardProps) {
   const { title, isDirty, state, findProblems, onSave, ofTill, aside, actions, locked, children } = props
   const { changed, saved, saveAll } = useCardsPage()
   const form = useRef<HTMLFormElement>(null)
   const isBusy = state.status === 'busy'
-  // The page must know of the change before the Enter that follows it.
+  // Use a layout effect, so that the page registers the change before the next Enter.
   useLayoutEffect(() => {
     if (isDirty && form.current) return changed({ title, isBusy, form: form.current })
     return undefined
@@ -61,7 +61,7 @@ export function SettingsCard(props: SettingsCardProps) {
             {actions}
           </div>
         )}
-        {/* Enter in a field presses this. */}
+        {/* Pressing Enter in a field triggers this button. */}
         <button
           type="submit"
           hidden

@@ -1,6 +1,6 @@
 import { useTerminal } from '../../../stores/terminal'
 import { trainingId } from '../../../transport/training-memory'
 
-/** Only the demo and a training offer devices that pretend. A real till shows one only while it is chosen. */
+/** Simulated devices are offered only in the demo and in training mode. A real till lists one only if it is already selected. */
 export const offersTestDevices = (): boolean =>
   Boolean(trainingId || useTerminal.getState().welcome?.demoUsers.length)

@@ -8,18 +8,18 @@ const isChanged = ({ seen, wanted }: DraftEdit<unknown>) => JSON.stringify(seen)
 const useUnsaved = unsavedDrafts(isChanged)
 
 /**
- * A card's draft. It follows `now` until the user types, and then keeps both the typed values and the values `seen` at
- * that moment. Plain values only. It waits under the card's name while another screen is open.
+ * A card's draft. It tracks `now` until the user types, then keeps both the typed values and the values `seen` at that
+ * moment. Supports plain values only. The draft is stored under the card's name, so it survives switching screens.
  */
 export function useDraft<T>(card: string, now: T) {
   const [kept, change] = useUnsaved(card)
-  // A change that was taken back holds nothing fast.
+  // Ignore a reverted edit, so that the draft tracks `now` again.
   const pending = (edit: DraftEdit<unknown> | undefined) =>
     edit && isChanged(edit) ? (edit as DraftEdit<T>) : undefined
   const edited = pending(kept)
   return {
     draft: edited?.wanted ?? now,
-    /** As it was when the typing began. */
+    /** The values at the time editing began. */
     seen: edited?.seen ?? now,
     isDirty: edited !== undefined,
     set: (part: Partial<T>) =>

@@ -19,7 +19,7 @@ export interface SellingCardProps {
 /** A page reads the settings once for all its cards. */
 export const ReadSettings = createContext<ReturnType<typeof useSettings> | undefined>(undefined)
 
-/** The venue's settings, read again whenever a till changes them. */
+/** The venue's settings, reloaded whenever any till changes them. */
 export function useSettings() {
   const [settings, setSettings] = useState<LoadedSettings>()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)

@@ -10,7 +10,7 @@ interface WidePageProps {
   children: ReactNode
 }
 
-/** A page that takes the whole window below one line of header. */
+/** A full-window page with a one-line header. */
 export function WidePage({ title, about, back, actions, children }: WidePageProps) {
   return (
     <div data-whole-width className="flex min-h-0 min-w-0 flex-col print:block">

@@ -14,7 +14,7 @@ import { InUseCard } from './in-use-card'
 import { RoleCard } from './role-card'
 import { WayCard } from './way-card'
 
-/** Which cluster this till uses: for admins who move it to the venue's own. */
+/** Shows which cluster this till uses, and lets admins move it to the venue's own cluster. */
 export function AccessPage() {
   const [access, setAccess] = useState<AccessState>()
   const [draft, setDraft] = useState(emptyDraft)

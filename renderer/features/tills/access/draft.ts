@@ -30,7 +30,7 @@ const endpointsIn = (typed: string) => typed.split(/[\s,]+/).filter(endpoint => 
 const isEndpoint = (endpoint: string) =>
   /^https?:\/\/[^/\s?#@]+:\d+\/?$/.test(endpoint) && URL.canParse(endpoint)
 
-/** The draft's problems, by field. Only the connection test can say whether the settings work. */
+/** The draft's validation errors, by field. Only the connection test can show whether the settings work. */
 export function problemsIn({ endpoints, namespace, username, password }: AccessDraft): AccessProblems {
   const addresses = endpointsIn(endpoints)
   return {
@@ -41,7 +41,7 @@ export function problemsIn({ endpoints, namespace, username, password }: AccessD
   }
 }
 
-/** The draft as the terminal takes it, without the empty fields. */
+/** Converts the draft to the terminal's format, omitting empty fields. */
 export function accessFrom({ endpoints, namespace, ...credentials }: AccessDraft): WantedAccess {
   const given = Object.entries(credentials).filter(([, value]) => value !== '')
   return { endpoints: endpointsIn(endpoints), namespace, ...Object.fromEntries(given) }

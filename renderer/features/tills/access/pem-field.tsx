@@ -34,7 +34,7 @@ export function PemField({
         onChange={async ({ target }) => {
           const [file] = target.files ?? []
           if (file) onValue(await file.text())
-          // The same file may be chosen again after it was changed.
+          // Reset the input, so that the same file can be chosen again after it changes.
           target.value = ''
         }}
       />

@@ -5,7 +5,7 @@ import { accessText } from '../../../ui/text/later'
 
 const text = accessText.role
 
-/** The commands that grant a till its minimum rights in a cluster with users. */
+/** The commands that grant a till the minimum permissions in a cluster with authentication enabled. */
 export function RoleCard({ namespace, username }: { namespace: string; username: string }) {
   const commands = roleCommands(namespace || 'ticketcd/', username || 'till')
   return (

@@ -7,7 +7,7 @@ import { useAction } from '../../../ui/use-action'
 import { AccessForm } from '../access/access-form'
 import { accessFrom, emptyDraft } from '../access/draft'
 
-/** Corrects this till's connection settings. They are used at once if they let the till in. */
+/** Edits this till's connection settings. They are applied immediately if the cluster accepts them. */
 export function EditAccess({ access, now }: { access: AccessState; now: NonNullable<AccessState['now']> }) {
   const [draft, setDraft] = useState({
     ...emptyDraft,

@@ -12,7 +12,7 @@ import { useRead } from '../../../ui/use-latest'
 import { AddressForm } from '../../computers/standstill/address-form'
 import { EditAccess } from './edit-access'
 
-/** Shown when no node lets this till in: the problem, and what the person at the till can do. */
+/** Shown when every node rejects this till. Explains the problem and what the user can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const { state, answer: access } = useRead(() => terminal.access.state())

@@ -13,7 +13,7 @@ import { useNow } from '../../../ui/use-now'
 
 const text = setupText.computer
 
-/** What this computer's clock, disk and firewall would stop, and the remedy. */
+/** Shows problems with this computer's clock, disk and firewall, and how to fix them. */
 export function ComputerStep() {
   const [computer, setComputer] = useState<ComputerReadiness>()
   const { state, busy, run } = useAction(async () => setComputer(await terminal.readiness.computer({})))

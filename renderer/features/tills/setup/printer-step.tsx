@@ -33,7 +33,7 @@ export function PrinterStep() {
     paper => paper.known && !['none', 'needs-desktop'].includes(paper.printer.state),
   )
   const hasDrawer = usePaper(paper => paper.known && paper.printer.settings !== undefined)
-  // The card above says what is wrong.
+  // Printer problems are reported by the card above.
   const ticket = usePaper(paper => paper.known && testOutcome(paper.printer.state))
   const [outcome, setOutcome] = useState<string>()
   const { state, busy, run } = useAction(async (test: () => Promise<string | undefined>) =>

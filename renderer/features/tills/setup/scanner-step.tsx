@@ -37,7 +37,8 @@ export function ScannerStep() {
           onValue={setTyped}
           autoComplete="off"
           onKeyDown={event => {
-            // After a scan, the page presses Enter itself. A real one ends keys that were too slow for a scan.
+            // After a scan, the page dispatches a synthetic Enter. A real Enter means the keys arrived too slowly to be
+            // detected as a scan.
             if (event.key !== 'Enter' || !event.isTrusted || typed === '') return
             event.preventDefault()
             conclude('slow')

@@ -23,7 +23,7 @@ const steps = [
   ['computer', ComputerStep],
 ] as const
 
-/** What a new till needs, on one page from top to bottom. The first admin arrives here. */
+/** All setup steps for a new till, on a single page. The first admin lands here. */
 export function SetupPage() {
   const read = useSettings()
   return (
@@ -52,7 +52,7 @@ export function SetupPage() {
   )
 }
 
-/** Each button saves the page first, and leaves it only once everything is saved. */
+/** Each button saves the page first, and navigates away only once everything is saved. */
 function NextSteps() {
   const [, navigate] = useLocation()
   const isAdmin = useUser()?.role === 'admin'
@@ -88,7 +88,7 @@ function VenueStep() {
   return <VenueOnce name={read.settings.house?.name} />
 }
 
-/** Asks for the venue only if it had no name when the page opened. Later it is changed in the settings. */
+/** Asks for the venue's details only if it had no name when the page opened. After that, they are edited in the settings. */
 function VenueOnce({ name }: { name: string | undefined }) {
   const [isNew] = useState(name === undefined)
   if (isNew) return <VenueSection />

@@ -14,7 +14,7 @@ import { useRead } from '../../../ui/use-latest'
 
 const text = appText.cashierChange
 
-/** Another cashier takes the window over with her PIN. The basket and the drawer stay as they are. */
+/** Lets another cashier take over the window with their PIN. The basket and drawer are unchanged. */
 export function CashierDialog() {
   const own = useUser()?.username
   const { answer, state: reading } = useRead(() => terminal.approvals.cashiers())

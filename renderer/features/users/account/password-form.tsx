@@ -14,7 +14,7 @@ import { useForm } from '../../../ui/use-form'
 const emptyDraft = { present: '', password: '', repeat: '' }
 type PasswordDraft = typeof emptyDraft
 
-/** Asks for the current password, and twice for the new one. */
+/** Asks for the current password, and for the new one twice. */
 export function PasswordForm({ onDone }: { onDone(): void }) {
   const [tries] = useState(createTryIds)
   const demoPassword = useDemoPassword()

@@ -2,7 +2,7 @@ import { OverlayDialog } from '../../../ui/overlay-dialog'
 import { appText } from '../../../ui/text'
 import { PinForm } from '../pin-form'
 
-/** A cashier sets the PIN with which she takes a till over. */
+/** Lets a cashier set the PIN they use to take over a till. */
 export function PinDialog() {
   return (
     <OverlayDialog title={appText.menu.pin} width="w-96">

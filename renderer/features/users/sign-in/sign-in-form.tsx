@@ -11,7 +11,7 @@ import { signInText as text } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { type ActionState, useAction } from '../../../ui/use-action'
 
-/** Username and password. After too many wrong ones it counts down to the next try. */
+/** The username and password form. After too many failures, it counts down to the next allowed attempt. */
 export function SignInForm({ terminalId }: { terminalId: string }) {
   const [username, setUsername] = useState('')
   const [password, setPassword] = useState('')
@@ -92,7 +92,7 @@ export function SignInForm({ terminalId }: { terminalId: string }) {
   )
 }
 
-/** The pause is shown only while it lasts; the button counts it down. */
+/** The lockout message is shown only during the lockout; the button shows the countdown. */
 function SignInFailure({ state, paused }: { state: ActionState; paused: boolean }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_PAUSED'))
     return <FailureCallout state={state} />
@@ -110,7 +110,7 @@ function usePause(username: string) {
   return { pausedSeconds: Math.ceil(leftMs / 1_000), pause }
 }
 
-/** Says who can help with a forgotten password; as a last resort, the owner of the computer. */
+/** Explains who can help with a forgotten password. The last resort is the computer's owner. */
 function ForgottenPassword() {
   const command = useTerminal(state => state.welcome?.cliCommand)
   const [before, after] = text.forgottenByAll
@@ -125,7 +125,7 @@ function ForgottenPassword() {
   )
 }
 
-/** Says why the last session ended, unless the user signed out. */
+/** Explains why the last session ended, unless the user signed out. */
 function SessionOver() {
   const why = useSession(state => (state.status === 'signed-out' ? state.why : undefined))
   if (!why || why === 'signed-out') return null

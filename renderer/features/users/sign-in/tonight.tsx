@@ -12,8 +12,8 @@ import { commonText, named, signInText as text } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 
 /**
- * The venue side of the sign-in screen: the evening at a glance, live, before anybody has signed in. `children` stand
- * above the events, and take half of their room.
+ * The venue panel of the sign-in screen: a live overview of the evening, visible without signing in. `children` are
+ * rendered above the events and take half of their space.
  */
 export function Tonight({ welcome, children }: { welcome: Welcome; children?: ReactNode }) {
   const now = useNow(60_000)
@@ -34,7 +34,7 @@ export function Tonight({ welcome, children }: { welcome: Welcome; children?: Re
   )
 }
 
-/** A postponed performance stands at its old start, with the day that it has moved to. */
+/** A postponed performance is listed at its original start time, with its new date. */
 type SignInEvent = AnnouncedEvent & { movedTo?: string }
 
 function Programme({ now, timeZone, rowsShown }: { now: number; timeZone: string; rowsShown: number }) {
@@ -101,7 +101,7 @@ function placesText({ status, left, movedTo }: SignInEvent): string {
   return status === 'on-sale' ? commonText.placesLeft(left) : text.notOnSale
 }
 
-/** Says whether this till can sell, which people want to know before they sign in. */
+/** Shows whether this till can sell, which people want to know before they sign in. */
 function ReadyLine({ version }: { version: string }) {
   const phase = useTerminal(state => state.status?.phase)
   return (

@@ -7,7 +7,7 @@ import { adminText } from '../../../ui/text/later'
 const text = adminText.users
 const roles = staffRecord.shape.role.options.map(value => ({ value, label: commonText.roles[value] }))
 
-/** What somebody may do, and whether they may sign in at all. */
+/** A user's role, and whether they can sign in at all. */
 export function RightsFields(props: { record: StaffRecord; onChange(part: Partial<StaffRecord>): void }) {
   const { record, onChange } = props
   return (

@@ -18,7 +18,7 @@ const text = adminText.users
 interface StaffCardProps {
   user: UserSummary
   onChanged(user: UserSummary): void
-  /** Called when somebody else has changed the user meanwhile. */
+  /** Called when another admin has changed the user concurrently. */
   onOutdated(): Promise<unknown>
   onClose(): void
 }

@@ -12,7 +12,7 @@ it.each([
   [{}, { pin: '47a1' }, ['pin']],
   [{}, { pin: '٤٧١١' }, ['pin']],
   [{}, { pin: '4711' }, []],
-])('says what is wrong with what an admin changes: %j %j', (changes, secrets, fields) => {
+])('validates an admin’s changes: %j %j', (changes, secrets, fields) => {
   const record = { ...recordOf(mira), ...changes }
   expect(Object.keys(staffProblems(mira, record, { ...emptyStaffDraft, ...secrets }))).toEqual(fields)
 })

@@ -4,12 +4,12 @@ import { mayCall } from '#shared/users/roles'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text'
 
-/** An admin's unsaved changes to a user. Other fields are left alone, even if somebody else changes them meanwhile. */
+/** An admin's unsaved changes to a user. Other fields are left untouched, even if they are changed concurrently. */
 export interface StaffDraft {
   changes: Partial<StaffRecord>
-  /** Empty: they keep the one they have. */
+  /** Empty keeps the current password. */
   password: string
-  /** Likewise. */
+  /** Empty keeps the current PIN. */
   pin: string
 }
 
@@ -19,10 +19,10 @@ export const emptyStaffDraft: StaffDraft = { changes: {}, password: '', pin: '' 
 export const recordOf = ({ name, role, state }: UserSummary): StaffRecord =>
   staffRecord.parse({ name, role, state })
 
-/** Whether somebody with this record can have a PIN. */
+/** Whether a user with this record can have a PIN. */
 export const hasPin = ({ role, state }: StaffRecord) => state === 'active' && mayCall('cashier', role)
 
-/** The draft's problems, by field. */
+/** The draft's validation errors, by field. */
 export function staffProblems(
   { username }: UserSummary,
   { name }: StaffRecord,

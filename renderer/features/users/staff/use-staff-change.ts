@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'
 import { hasPin, recordOf, type StaffDraft } from './staff-draft'
 
-/** Saves an admin's changes to `user`. A retry after a lost answer applies nothing twice. */
+/** Saves an admin's changes to `user`. Idempotent, so it is safe to retry after a lost response. */
 export function useStaffChange(options: {
   user: UserSummary
   onChanged(user: UserSummary): void

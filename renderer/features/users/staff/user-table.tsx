@@ -15,7 +15,7 @@ interface UserTableProps {
   onChoose(username: string): void
 }
 
-/** Everybody with their role and whether they may sign in. A name opens its form. */
+/** Lists all users with their role and whether they can sign in. Clicking a name opens that user's form. */
 export function UserTable({ users, chosen, onChoose }: UserTableProps) {
   const me = useUser()
   return (

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { inspectEtcd } from './binary'
 
-describe('looking at an etcd', () => {
-  it('fails on a program that does not answer like etcd', async () => {
+describe('inspecting an etcd binary', () => {
+  it('fails if the program’s output does not look like etcd’s', async () => {
     await expect(inspectEtcd(process.execPath)).rejects.toThrow('does not answer like etcd')
   })
 
-  it('fails on a file that is not there', async () => {
+  it('fails if the file is missing', async () => {
     await expect(inspectEtcd('/no/such/etcd')).rejects.toThrow('could not be run')
   })
 })

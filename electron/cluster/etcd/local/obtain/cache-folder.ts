@@ -13,8 +13,8 @@ const failureHoldsMs = 24 * 60 * 60 * 1000
 export const etcdFileName = platform.locations.programFile('etcd')
 
 /**
- * The folder where obtained etcds are kept, each in a folder named by its version. They are made in a draft folder
- * and renamed into place whole, so that a killed download leaves nothing that could be taken for an etcd.
+ * The cache of downloaded etcd binaries, with one subfolder per version. Each is assembled in a draft folder and renamed
+ * into place atomically, so that an interrupted download leaves nothing that could be mistaken for a working etcd.
  */
 export class CacheFolder {
   private readonly failureMark: string
@@ -23,7 +23,7 @@ export class CacheFolder {
     this.failureMark = join(path, 'nothing-could-be-fetched')
   }
 
-  /** @returns the newest etcd kept here that runs, of the `minor` version if one is given; or undefined. */
+  /** @returns the newest cached etcd that runs, restricted to the `minor` version if given, or undefined if there is none. */
   async newest(minor?: string): Promise<EtcdBinary | undefined> {
     const versions = (await this.entries())
       .filter(name => /^\d/.test(name) && (!minor || minorOf(name) === minor))
@@ -36,10 +36,10 @@ export class CacheFolder {
   }
 
   /**
-   * Lets `fill` put an etcd's files into a draft folder and keeps them. Of two processes that do so at once the
-   * second uses what the first kept.
+   * Calls `fill` to put etcd's files into a draft folder, then adds them to the cache. If two processes do this
+   * concurrently, the second uses the first one's result.
    *
-   * @param fill returns the folder, inside the draft, that holds the etcd file.
+   * @param fill returns the folder inside the draft that contains the etcd binary.
    */
   async keep(fill: (draft: string) => Promise<string>): Promise<EtcdBinary> {
     await this.sweep()
@@ -67,7 +67,7 @@ export class CacheFolder {
     }
   }
 
-  /** Remembers that every source failed, so that the next starts do not wait for them again. */
+  /** Records that every source failed, so that later starts do not wait for them again. */
   async noteFailure(): Promise<void> {
     await mkdir(this.path, { recursive: true, mode: 0o700 })
     await writeFile(this.failureMark, '')
@@ -79,7 +79,7 @@ export class CacheFolder {
     return mark !== undefined && Math.abs(Date.now() - mark.mtimeMs) < failureHoldsMs
   }
 
-  /** Removes the drafts of processes that are gone. */
+  /** Removes drafts left by processes that have exited. */
   private async sweep(): Promise<void> {
     for (const name of await this.entries()) {
       const pid = Number(draftPattern.exec(name)?.[1])

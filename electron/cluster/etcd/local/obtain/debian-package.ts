@@ -15,7 +15,7 @@ export class DebianPackages {
     private readonly onProgress: (step: Message) => void,
   ) {}
 
-  /** Whether those tools are here. */
+  /** Whether those tools are available. */
   async areHere(): Promise<boolean> {
     if (platform.name !== 'linux') return false
     const tools = [this.run('apt-get', ['--version']), this.run('dpkg-deb', ['--version'])]
@@ -23,10 +23,10 @@ export class DebianPackages {
   }
 
   /**
-   * Unpacks Debian sid's etcd without installing it: nothing outside `draft` is written, and no root is needed. It
-   * is fetched from the mirror this machine already uses and checked against Debian's own keyring.
+   * Unpacks Debian sid's etcd without installing it, so nothing is written outside `draft` and root is not needed. The
+   * package is fetched from the mirror that this machine already uses, and verified against Debian's keyring.
    *
-   * @returns the folder with the etcd file.
+   * @returns the folder containing the etcd binary.
    */
   async unpackFromSid(draft: string): Promise<string> {
     const mirrors = await this.findDebianMirrors()
@@ -45,9 +45,9 @@ export class DebianPackages {
   }
 
   /**
-   * Unpacks the etcd of the distribution's own release, from its own sources.
+   * Unpacks the etcd package of the installed distribution release, from its configured sources.
    *
-   * @returns the folder with the etcd file.
+   * @returns the folder containing the etcd binary.
    */
   async unpackOwn(draft: string): Promise<string> {
     return await this.fetchAndUnpack(draft, commonOptions())
@@ -77,7 +77,7 @@ export class DebianPackages {
       .filter(line => line.startsWith(`Debian ${codename} `))
       .map(line => line.split(' ')[2] ?? '')
     if (listed.length > 0) return [...new Set(listed)]
-    // Where apt's lists were deleted, as in container images, only its configuration still knows the mirror.
+    // If apt's lists were deleted, as in container images, the mirror can only be found in its configuration.
     const planned = await this.run('apt-get', ['update', '--print-uris'])
     const pattern = new RegExp(`^'(\\S+/)dists/${codename}/InRelease'`, 'gm')
     return [...planned.matchAll(pattern)].map(match => match[1] ?? '')
@@ -88,7 +88,7 @@ export class DebianPackages {
   }
 }
 
-/** Points apt at lists, caches and sources of our own. @returns its options. */
+/** Points apt at private lists, caches and sources. @returns the apt options. */
 async function privateApt(draft: string, sources: string): Promise<string[]> {
   const folders = ['lists/partial', 'cache/archives/partial', 'sources.d']
   for (const folder of folders) await mkdir(join(draft, 'apt', folder), { recursive: true })
@@ -107,11 +107,11 @@ async function privateApt(draft: string, sources: string): Promise<string[]> {
   ]
 }
 
-/** The settings every call gets. */
+/** The options passed to every apt call. */
 function commonOptions(): string[] {
-  // Otherwise apt waits minutes for a silent mirror.
+  // Otherwise apt waits minutes for an unresponsive mirror.
   const patience = ['Acquire::Retries=0', 'Acquire::http::Timeout=10', 'Acquire::https::Timeout=10']
-  // As root apt drops to a user that may not write into our folder, and warns of it each time.
+  // When run as root, apt switches to a user that cannot write to our folder, and prints a warning each time.
   const sandbox = process.getuid?.() === 0 ? ['APT::Sandbox::User=root'] : []
   return [...patience, ...sandbox].flatMap(setting => ['-o', setting])
 }

@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto'
 import { open } from '../../../../platform/os/file-system'
 
 const firstAnswerMs = 8_000
-/** A connection that brings nothing for this long is given up. */
+/** A download is aborted if no data arrives for this long. */
 const silenceMs = 20_000
 const reportEveryBytes = 4 * 1024 * 1024
 
 /**
- * Fetches a file.
+ * Downloads a file.
  * @param onProgress called with the bytes received and, if the server announces it, the total.
- * @returns the SHA-256 of what was written, in hex.
- * @throws when the server cannot be reached, refuses, falls silent, or ends before the announced length.
+ * @returns the SHA-256 of the file, in hex.
+ * @throws if the server is unreachable, returns an error, stalls, or sends fewer bytes than announced.
  */
 export async function download(
   url: string,
@@ -48,7 +48,7 @@ export async function download(
   }
 }
 
-/** fetch hides what happened behind "fetch failed". */
+/** fetch hides the real error behind "fetch failed". */
 function reasonOf(error: unknown): unknown {
   return error instanceof TypeError && error.cause instanceof Error ? error.cause : error
 }

@@ -13,28 +13,28 @@ import { sourcesElsewhere, sourcesHere } from './sources'
 import { floorText, isAtLeast } from './versions'
 
 export interface ObtainOptions {
-  /** The application's cache folder; obtained etcds are kept in a folder of it. */
+  /** The application's cache folder. Downloaded etcd binaries are kept in a subfolder. */
   cacheDir: string
-  /** The data folder or the backup that this etcd is to open. No etcd is taken that is older than its data. */
+  /** The data folder or backup that etcd will open. Versions older than this data are skipped. */
   data?: string
-  /** The only minor version that will do, such as `3.5`: that of the venue which this computer has joined. */
+  /** The required minor version, such as `3.5`, to match the venue that this computer has joined. */
   minor?: string
   log: Log
-  /** Called with a sentence about each slow step. */
+  /** Called with a message for each slow step. */
   onProgress?: (step: Message) => void
-  /** Where ETCD_BIN, PATH and TICKETCD_ETCD_MIRROR are read. Default: this process's own. */
+  /** The source of ETCD_BIN, PATH and TICKETCD_ETCD_MIRROR. Defaults to this process's environment. */
   environment?: NodeJS.ProcessEnv
   /** The archive to download. Default: the one pinned for this computer. */
   release?: ReleaseArchive
 }
 
 /**
- * Finds an etcd on this computer, or fetches one: ETCD_BIN, PATH, the cache folder, the official release, the
- * distribution's package. The first wins that real use may rely on and that is not older than the data. Without one, an
- * etcd with known faults is returned with `belowFloor`, and a warning is logged.
+ * Finds or downloads an etcd, trying ETCD_BIN, PATH, the cache folder, the official release and the distribution's
+ * package in turn. Returns the first that is safe for production and not older than the data. Failing that, it logs a
+ * warning and returns an etcd with known bugs, marked `belowFloor`.
  *
- * @throws LocalClusterFailure `etcd-missing` or `etcd-unfit` with everything that was tried, `checksum` when a download
- *   was altered.
+ * @throws LocalClusterFailure `etcd-missing` or `etcd-unfit`, listing everything that was tried, or `checksum` if a
+ * download was altered.
  */
 export async function obtainEtcd(options: ObtainOptions): Promise<EtcdBinary> {
   const { data, minor, log, environment = process.env } = options
@@ -68,7 +68,7 @@ async function searchEverywhere(search: Search, options: ObtainOptions): Promise
   const cache = new CacheFolder(join(options.cacheDir, 'etcd'))
   const here = await search.through(sourcesHere(environment, cache, minor))
   if (here) return here
-  // No distribution is ahead of the pinned release, so nothing that can be fetched would do.
+  // No distribution is ahead of the pinned release, so no download would be new enough.
   if (release && search.needed && !isAtLeast(release.version, search.needed)) return undefined
   if (search.belowFloor && (await cache.failedLately())) return undefined
   const fetched = await search.through(sourcesElsewhere(environment, cache, release, onProgress))

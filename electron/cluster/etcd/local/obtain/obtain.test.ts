@@ -11,7 +11,7 @@ import { eventually } from '../../../../tools/testing/patience'
 import { obtainEtcd } from './index'
 import { packRelease, serveReleases, writeEtcd, writeScript } from './stand-ins'
 
-// Some start processes, and a machine may be busy.
+// Some tests start processes, and the machine may be busy.
 vi.setConfig({ testTimeout: 60_000 })
 
 let folder: string
@@ -34,16 +34,16 @@ const obtain = (
   return obtainEtcd({ cacheDir, log: quietLog, environment: { ...nowhere, ...environment }, ...options })
 }
 
-// The stand-ins are shell scripts, which Windows does not run.
-describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no shell script)', () => {
-  it('takes what ETCD_BIN names before anything else', async () => {
+// The stubs are shell scripts, which Windows cannot run.
+describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows cannot run shell scripts)', () => {
+  it('prefers ETCD_BIN to every other source', async () => {
     const named = writeEtcd(join(folder, 'mine'), '3.5.30')
     writeEtcd(join(folder, 'path', 'etcd'), '3.6.12')
     const found = await obtain({ ETCD_BIN: named, PATH: join(folder, 'path') })
     expect(found).toEqual({ path: named, version: '3.5.30', belowFloor: false })
   })
 
-  it('passes an ETCD_BIN that is too old, and takes the one on the PATH', async () => {
+  it('skips an ETCD_BIN that is too old, and uses the etcd on the PATH', async () => {
     const onPath = writeEtcd(join(folder, 'path', 'etcd'), '3.6.11')
     const named = writeEtcd(join(folder, 'mine'), '3.6.10')
     const warn = vi.fn()
@@ -57,14 +57,14 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     )
   })
 
-  it('never takes an etcd that does not know the flags of the nodes', async () => {
+  it('never uses an etcd that does not support the nodes’ flags', async () => {
     await expect(obtain({ ETCD_BIN: writeEtcd(join(folder, 'mine'), '3.3.15') })).rejects.toMatchObject({
       reason: 'etcd-missing',
       message: expect.stringContaining('ETCD_BIN: etcd 3.3.15 is too old for this application.'),
     })
   })
 
-  it('downloads the release, checks it, and finds it in the cache folder from then on', async () => {
+  it('downloads and verifies the release, then uses the cached copy', async () => {
     const { release, content } = packRelease(folder, '3.6.11')
     await using server = await serveReleases((_path, response) => response.end(content))
     const sentences: string[] = []
@@ -86,7 +86,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     expect(kept()).toEqual(['3.6.11'])
   })
 
-  it('stops at an archive with a wrong sum, names both sums, and keeps nothing of it', async () => {
+  it('stops at an archive with the wrong checksum, reports both checksums, and keeps nothing', async () => {
     const { release, content } = packRelease(folder, '3.6.11')
     await using server = await serveReleases((_path, response) => response.end(content))
     const wrong = '0'.repeat(64)
@@ -104,7 +104,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     expect(kept()).toEqual([])
   })
 
-  it('does not take a download that ends too early', async () => {
+  it('rejects a truncated download', async () => {
     const { release, content } = packRelease(folder, '3.6.11')
     await using server = await serveReleases((_path, response) => {
       response.writeHead(200, { 'content-length': content.length })
@@ -117,7 +117,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     expect(kept()).toEqual([])
   })
 
-  it('leaves nothing that could be taken for an etcd when it is killed during the download', async () => {
+  it('leaves nothing that could be mistaken for an etcd if killed during the download', async () => {
     const { release, content } = packRelease(folder, '3.6.11')
     let stalled = () => {}
     const halfway = new Promise<void>(resolve => {
@@ -144,7 +144,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     expect(kept()).toEqual(['3.6.11'])
   })
 
-  it('serves two that obtain at the same time', async () => {
+  it('handles two concurrent callers', async () => {
     const { release, content } = packRelease(folder, '3.6.11')
     await using server = await serveReleases((_path, response) => response.end(content))
     const both = [1, 2].map(() => obtain({ TICKETCD_ETCD_MIRROR: server.url }, { release }))
@@ -163,7 +163,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     })
   })
 
-  it('runs an old etcd with a warning when no better one can be had, and does not ask again for a day', async () => {
+  it('uses an old etcd with a warning if no better one is available, and does not retry for a day', async () => {
     const old = writeEtcd(join(folder, 'old'), '3.4.23')
     const { release } = packRelease(folder, '3.6.11')
     await using server = await serveReleases((_path, response) => response.writeHead(404).end())
@@ -184,7 +184,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     expect(warn).toHaveBeenCalledTimes(2)
   })
 
-  it('says what was tried and what a person can do when there is none', async () => {
+  it('reports what was tried and what the user can do if no etcd is found', async () => {
     const missing = join(folder, 'missing')
     await expect(obtain({ ETCD_BIN: missing })).rejects.toMatchObject({
       name: 'LocalClusterFailure',
@@ -196,9 +196,9 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
   })
 })
 
-// apt-get and dpkg-deb are stand-ins too: they note how they were called, and "packages" are tar archives.
+// apt-get and dpkg-deb are stubs too. They record their calls, and the "packages" are tar archives.
 describe.skipIf(process.platform !== 'linux')(
-  "taking the distribution's package (only Linux has one)",
+  'using the distribution’s package (Linux only)',
   () => {
     const calls = () => readFileSync(join(folder, 'calls'), 'utf8')
     let path: string
@@ -230,7 +230,7 @@ describe.skipIf(process.platform !== 'linux')(
 
     const obtainPackaged = () => obtain({ PATH: path })
 
-    it("unpacks sid's, from this machine's mirror and signed by Debian", async () => {
+    it('unpacks the sid package from this machine’s mirror, signed by Debian', async () => {
       writeTools({ sid: '3.5.30', own: '3.4.23' })
       expect(await obtainPackaged()).toMatchObject({
         path: join(cacheDir, 'etcd', '3.5.30', 'etcd'),
@@ -242,13 +242,13 @@ describe.skipIf(process.platform !== 'linux')(
       expect(kept()).toEqual(['3.5.30'])
     })
 
-    it('reads the mirror from the configuration where the lists were deleted', async () => {
+    it('reads the mirror from the configuration if the lists were deleted', async () => {
       writeTools({ sid: '3.5.30', own: '3.4.23' }, 'true')
       expect(await obtainPackaged()).toMatchObject({ version: '3.5.30' })
       expect(calls()).toContain('printed:/debian/ sid main')
     })
 
-    it("takes the release's own, with a warning, when sid's cannot be had", async () => {
+    it('falls back to the installed release’s package, with a warning, if sid’s is unavailable', async () => {
       writeTools({ own: '3.4.23' })
       expect(await obtainPackaged()).toMatchObject({ version: '3.4.23', belowFloor: true })
     })

@@ -21,7 +21,7 @@ const pinned = (ending: string, sha256: string, version = '3.6.14'): ReleaseArch
   sha256,
 })
 
-/** What a new venue gets, by Node's names of the system and the processor. */
+/** The releases for a new venue, keyed by Node's platform and architecture names. */
 export const releases: Record<string, ReleaseArchive> = {
   'linux-x64': pinned(
     'linux-amd64.tar.gz',
@@ -59,12 +59,12 @@ const olderReleases: Record<string, ReleaseArchive> = {
   ),
 }
 
-/** Where etcd's releases are published. A venue behind a firewall sets TICKETCD_ETCD_MIRROR to a copy of it. */
+/** Where etcd's releases are published. A venue behind a firewall can set TICKETCD_ETCD_MIRROR to a mirror. */
 export const releaseBaseUrl = 'https://github.com/etcd-io/etcd/releases/download'
 
 /**
- * @param minor such as `3.5`. Default: the version that a new venue gets.
- * @returns the archive for this computer, or undefined where none is pinned.
+ * @param minor such as `3.5`. Defaults to the version for a new venue.
+ * @returns the archive for this computer, or undefined if none is pinned.
  */
 export function releaseForThisComputer(minor?: string): ReleaseArchive | undefined {
   if (minor === undefined) return releases[buildTarget]
@@ -74,11 +74,11 @@ export function releaseForThisComputer(minor?: string): ReleaseArchive | undefin
 }
 
 /**
- * Fetches, checks and unpacks a release.
+ * Downloads, verifies and unpacks a release.
  *
- * @returns the folder with the etcd file.
- * @throws LocalClusterFailure `checksum` when it is not the archive that was published; anything else when it could
- *   not be had.
+ * @returns the folder containing the etcd binary.
+ * @throws LocalClusterFailure `checksum` if the archive does not match the published one, or any other error if it could
+ * not be obtained.
  */
 export async function unpackRelease(
   release: ReleaseArchive,
@@ -103,7 +103,7 @@ export async function unpackRelease(
   onProgress(coded.cluster.unpacking(release.version))
   const unpacked = join(draft, 'unpacked')
   await mkdir(unpacked)
-  // GNU tar reads the .tar.gz of Linux; the tar of macOS and Windows also reads the .zip made for them.
+  // GNU tar reads the Linux .tar.gz. The tar on macOS and Windows also reads the .zip built for those systems.
   await runTool(platform.locations.tar, [
     '-xf',
     archive,

@@ -7,14 +7,14 @@ import { floorText, isAtLeast, minorOf, oldestThatRuns } from './versions'
 
 /** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
 export class Search {
-  /** A sentence for each source that failed. */
+  /** A message for each source that failed. */
   readonly tried: Message[] = []
-  /** The first etcd that can do the job, but has known faults. */
+  /** The first etcd found that works but has known bugs. */
   belowFloor: EtcdBinary | undefined
 
   /**
    * @param needed the version of the data, if there is any
-   * @param minor the only minor version that will do, if there is one
+   * @param minor the required minor version, if any
    */
   constructor(
     readonly needed: string | undefined,

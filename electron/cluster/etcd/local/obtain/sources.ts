@@ -29,7 +29,7 @@ export function sourcesHere(environment: NodeJS.ProcessEnv, cache: CacheFolder, 
   ]
 }
 
-/** What has to be fetched. `release` is undefined where none is pinned for this computer. */
+/** The sources that need a download. `release` is undefined if none is pinned for this computer. */
 export function sourcesElsewhere(
   environment: NodeJS.ProcessEnv,
   cache: CacheFolder,

@@ -1,4 +1,4 @@
-/** Stand-ins for tests: an etcd that only knows its version, and the server that etcd's releases come from. */
+/** Test stubs: an etcd that only prints its version, and a server for etcd's releases. */
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -18,7 +18,7 @@ export function writeEtcd(path: string, version: string): string {
   return writeScript(path, `echo "etcd Version: ${version}"`)
 }
 
-/** Packs a release as etcd's authors do. */
+/** Packs a release in the same layout as the official archives. */
 export function packRelease(folder: string, version: string): { release: ReleaseArchive; content: Buffer } {
   const name = `etcd-v${version}-stand-in`
   writeEtcd(join(folder, name, 'etcd'), version)

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { releases } from './release-archive'
 import { compareVersions, keepsUsersApart, meetsFloor } from './versions'
 
-describe('the version floor', () => {
-  it.each(['3.5.30', '3.5.31', '3.6.11', '3.7.0', '4.0.0', '3.5.30+ds1'])('takes %s', version => {
+describe('the minimum version', () => {
+  it.each(['3.5.30', '3.5.31', '3.6.11', '3.7.0', '4.0.0', '3.5.30+ds1'])('accepts %s', version => {
     expect(meetsFloor(version)).toBe(true)
   })
 
   it.each(['3.4.23', '3.4.99', '3.5.29', '3.5.0', '3.6.0', '3.6.10', '2.3.8', 'unknown'])(
-    'does not take %s',
+    'rejects %s',
     version => {
       expect(meetsFloor(version)).toBe(false)
     },
@@ -20,12 +20,12 @@ describe('the version floor', () => {
   })
 })
 
-describe('the floor for a cluster with users', () => {
-  it.each(['3.5.33', '3.5.40', '3.6.14', '3.7.1', '3.8.0'])('takes %s', version => {
+describe('the minimum version for a cluster with users', () => {
+  it.each(['3.5.33', '3.5.40', '3.6.14', '3.7.1', '3.8.0'])('accepts %s', version => {
     expect(keepsUsersApart(version)).toBe(true)
   })
 
-  it.each(['3.4.45', '3.5.30', '3.5.32', '3.6.11', '3.6.13', '3.7.0'])('does not take %s', version => {
+  it.each(['3.4.45', '3.5.30', '3.5.32', '3.6.11', '3.6.13', '3.7.0'])('rejects %s', version => {
     expect(keepsUsersApart(version)).toBe(false)
   })
 

@@ -45,7 +45,7 @@ const entries = ['play', 'gala', past].flatMap((performance, n) =>
   ),
 )
 
-it('leaves a sound venue wherever the power is cut, and doubles nothing when the file comes again', async () => {
+it('leaves consistent data after a power cut at any point, and creates no duplicates on re-import', async () => {
   const venue = await start()
   await using _ = { [Symbol.asyncDispose]: venue.close }
   const { keys: connection, staff } = venue.foyer
@@ -56,7 +56,7 @@ it('leaves a sound venue wherever the power is cut, and doubles nothing when the
     isLast: true,
     part: { kind: 'customers', entries: [{ name: 'Guest 0', email: 'guest0@example.org' }] },
   })
-  /** A new process, which dies after its first transaction. @returns whether it had none to send */
+  /** Simulates a new process that dies after its first transaction. @returns true if it had nothing to send */
   async function isDone() {
     const replica = createReplica({ connection, log: quietLog, now: systemClock.now })
     await replica.ready
@@ -86,7 +86,7 @@ it('leaves a sound venue wherever the power is cut, and doubles nothing when the
   expect(await Promise.all(kinds.map(kind => count(kind.prefix())))).toEqual([6, 6, 1, 2])
 }, 60_000)
 
-it('follows an imported order through a merge and a postponement, also when the file comes again', async () => {
+it('tracks an imported order through a merge and a postponement, even when the file is re-imported', async () => {
   const venue = await start()
   await using _ = { [Symbol.asyncDispose]: venue.close }
   const { staff, keys } = venue.foyer
@@ -115,7 +115,7 @@ it('follows an imported order through a merge and a postponement, also when the 
   expect((await checkFigures(keys, quietLog)).differences).toEqual([])
 })
 
-it('lets no part of an address and no old order replace a customer’s details, and takes imports back in any order', async () => {
+it('does not overwrite a customer’s details with a partial address or an old order, and undoes imports in any order', async () => {
   const venue = await start()
   await using _ = { [Symbol.asyncDispose]: venue.close }
   const bob = async () =>
@@ -144,7 +144,7 @@ it('lets no part of an address and no old order replace a customer’s details, 
   expect([(await venue.takenBack('a.csv')).undone, await bob()]).toEqual([1, undefined])
 })
 
-it('follows a later file that names another buyer, uses a voucher up, or ends a card', async () => {
+it('applies a later file that changes the buyer, uses up a voucher or expires a gift card', async () => {
   const venue = await start()
   await using _ = { [Symbol.asyncDispose]: venue.close }
   const { orders, codes } = venue.foyer.staff

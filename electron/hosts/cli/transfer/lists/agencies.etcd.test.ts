@@ -16,7 +16,7 @@ const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answ
   venue = created
 })
 
-it('hands an agency its quota, reads its lists, shows what it owes, and warns until the final one', async () => {
+it('gives an agency its allocation, imports its lists, shows what it owes, and warns until the final list arrives', async () => {
   const { staff } = venue.foyer
   const eventId = 'play'
   await holdQuota(venue, eventId)
@@ -86,7 +86,7 @@ it('hands an agency its quota, reads its lists, shows what it owes, and warns un
   await agreesWithReportCheck()
 })
 
-it('awaits the final list again once an earlier one is taken back, and names the agency among the tills', async () => {
+it('expects the final list again after an earlier one is undone, and lists the agency among the tills', async () => {
   const { staff } = venue.foyer
   await holdQuota(venue, 'gala')
   const list = [
@@ -109,7 +109,7 @@ it('awaits the final list again once an earlier one is taken back, and names the
   expect(await quota()).toMatchObject({ sold: 1, isFinal: false })
 })
 
-it('awaits a final list that has an unreadable row, and counts one whose first order was changed here', async () => {
+it('does not treat a list with an unreadable row as final, but accepts one whose first order was changed here', async () => {
   const { staff } = venue.foyer
   await holdQuota(venue, 'play')
   const rows = ['Order,Event,Row,Seat,Price', 'A1,play,1,1,30', 'A2,play,1,2,30']
@@ -129,7 +129,7 @@ it('awaits a final list that has an unreadable row, and counts one whose first o
   await expect.poll(awaited).toBeUndefined()
 })
 
-it('takes a quota back that is sold out, so that a cancelled ticket goes on sale', async () => {
+it('releases a sold-out allocation, so that a cancelled ticket goes back on sale', async () => {
   const { imports } = venue.foyer.staff
   await holdQuota(venue, 'play')
   const list = (state: string) => ['Order,Event,Row,Seat,Price,Status', `A1,play,1,1-4,30,${state}`]
@@ -141,7 +141,7 @@ it('takes a quota back that is sold out, so that a cancelled ticket goes on sale
   expect([quota?.held, quota?.sold, quota?.hasLent]).toEqual([0, 0, undefined])
 })
 
-it('takes a list as final only for its next performance', async () => {
+it('treats a list as final only for its next performance', async () => {
   for (const eventId of ['play', 'gala']) await holdQuota(venue, eventId)
   const list = ['Order,Event,Row,Seat,Price', 'A1,gala,1,1,30', 'A2,play,1,1,30']
   await venue.imported('a.csv', list, '--agency', agency, '--final', '--answers', 'final-for=next')
@@ -152,7 +152,7 @@ it('takes a list as final only for its next performance', async () => {
   })
 })
 
-it('takes a name in other capitals for the same agency', async () => {
+it('matches agency names case-insensitively', async () => {
   const { imports } = venue.foyer.staff
   await holdQuota(venue, 'play')
   await imports.quotas({})
@@ -160,7 +160,7 @@ it('takes a name in other capitals for the same agency', async () => {
   expect((await imports.quotas({})).quotas.map(quota => quota.agency)).toEqual([agency, agency])
 })
 
-it('names the hold whose seat a sold ticket takes', async () => {
+it('names the hold on a seat that an imported ticket takes', async () => {
   const ranges = [{ areaId: 'stalls', first: 1, last: 1 }]
   const hold = { kind: 'press', holder: 'The Courier', reason: '' } as const
   await venue.foyer.staff.blocks.block({ operationId: newId(), eventId: 'play', ranges, ...hold })
@@ -172,7 +172,7 @@ it('names the hold whose seat a sold ticket takes', async () => {
   expect(said).toMatch(/those holds end: 1\.\n.*Stalls 1 2 · €20.00 · The Courier/)
 })
 
-it('takes back a list that has moved a booking to another date, and names the agency of a held seat', async () => {
+it('undoes a list that moved a booking to another date, and names the agency holding a seat', async () => {
   for (const eventId of ['play', 'gala']) await holdQuota(venue, eventId)
   for (const date of ['play', 'gala'])
     await venue.imported(
@@ -187,7 +187,7 @@ it('takes back a list that has moved a booking to another date, and names the ag
   expect(notSold).toMatchObject([{ state: 'blocked', agency }])
 })
 
-it('gives the venue its standing places back before the quota, also when a list is taken back', async () => {
+it('returns standing places to the venue before the agency’s allocation, even when a list is undone', async () => {
   const { blocks, imports } = venue.foyer.staff
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,10'])
   const [{ eventId = '' } = {}] = await broughtOf(venue, keyspace.event)
@@ -215,7 +215,7 @@ it('gives the venue its standing places back before the quota, also when a list 
   expect((await imports.quotas({})).quotas).toMatchObject([{ held: 0, sold: 6 }])
 })
 
-it('follows a list that only counts its tickets by price, and names a nameless seat that a list drops', async () => {
+it('applies a list that only has ticket counts by price, and reports a dropped seat with no customer name', async () => {
   await holdQuota(venue, 'play')
   const list = (name: string, ...rows: string[]) =>
     venue.imported(name, rows, '--as', 'tickets', '--agency', agency)

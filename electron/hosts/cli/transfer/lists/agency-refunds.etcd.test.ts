@@ -19,7 +19,7 @@ const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, 
   venue = created
 })
 
-it('lets an agency refund what it took: it owes less, and no money leaves the venue', async () => {
+it('lets an agency refund its own sale, which reduces what it owes and costs the venue no cash', async () => {
   const { staff, keys } = venue.foyer
   const list = [
     'Order,Barcode,Event,Row,Seat,Price',
@@ -110,7 +110,7 @@ it('lets an agency refund what it took: it owes less, and no money leaves the ve
   await agreesWithReportCheck()
 })
 
-it('lets an agency refund its part of an exchanged ticket, and takes its list’s word for that as known', async () => {
+it('lets an agency refund its part of an exchanged ticket, and recognises that refund in its next list', async () => {
   const { staff } = venue.foyer
   await holdQuota(venue, 'play')
   const list = (state: string) => [
@@ -145,7 +145,7 @@ it('lets an agency refund its part of an exchanged ticket, and takes its list’
   await agreesWithReportCheck()
 })
 
-it('lets an agency refund only its own price of one exchanged ticket, and offers it no cancelled performance', async () => {
+it('limits an agency’s refund of an exchanged ticket to its own price, and does not offer it a cancelled performance', async () => {
   const { staff } = venue.foyer
   await holdQuota(venue, 'gala')
   await venue.imported(
@@ -187,7 +187,7 @@ it('lets an agency refund only its own price of one exchanged ticket, and offers
     .toMatchObject({ dueMinor: 18_00, exchanged: ['A1'] })
 })
 
-it('takes a refund for two dates off each of them', async () => {
+it('deducts a refund that covers two dates from each of them', async () => {
   const { staff } = venue.foyer
   for (const eventId of ['play', 'gala']) await holdQuota(venue, eventId)
   await venue.imported(
@@ -209,7 +209,7 @@ it('takes a refund for two dates off each of them', async () => {
   ])
 })
 
-it('says that an agency still owes the rest of a cancelled ticket that it has refunded in part', async () => {
+it('shows that an agency still owes the rest of a cancelled ticket that it has partly refunded', async () => {
   const list = (state: string) =>
     venue.imported(
       `${state}.csv`,
@@ -229,7 +229,7 @@ it('says that an agency still owes the rest of a cancelled ticket that it has re
   expect((await list('cancelled')).said).toContain('still owes the rest')
 })
 
-it('forgets a list that was taken back, although a guest of its agency has moved to that date', async () => {
+it('forgets an undone list even if one of the agency’s customers has moved to that date', async () => {
   const { staff } = venue.foyer
   await holdQuota(venue, 'gala')
   for (const [n, date] of ['gala', 'play'].entries())

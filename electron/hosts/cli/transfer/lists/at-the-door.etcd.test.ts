@@ -18,7 +18,10 @@ const { orderWith, scan, verdictOn } = ticketImportsForEachTest(answerOf, create
 const imported = (name: string, ...rows: string[]) =>
   venue.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
 
-/** Lets a guest in anyway. Until the door's list has the ticket, the verdict may be another one, and nobody gets in. */
+/**
+ * Admits a customer by override. Until the ticket reaches the door's list, the scan may return a different result and
+ * admit no one.
+ */
 async function overrule(code: string, despite: DoorResult): Promise<void> {
   const result = async () => {
     const request = { scanId: newId(), way: 'in', despite } as const
@@ -27,7 +30,7 @@ async function overrule(code: string, despite: DoorResult): Promise<void> {
   await expect.poll(result).toBe('admitted')
 }
 
-it('counts the others of a party that has one barcode, until they are in', async () => {
+it('counts the remaining members of a party with one barcode until all are admitted', async () => {
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
   expect(await verdictOn('770001')).toMatchObject({
     result: 'admitted',
@@ -40,12 +43,12 @@ it('counts the others of a party that has one barcode, until they are in', async
   expect(await verdictOn('770002')).not.toHaveProperty('companions')
 })
 
-it('offers the party of an old order number', async () => {
+it('offers the party when an old order number is scanned', async () => {
   await imported('a.csv', 'WEB-4471,770001,play,1,1,20,Ida Varga,paid')
   expect(await verdictOn('web-4471')).toMatchObject({ result: 'receipt', number: 'X00-000001' })
 })
 
-it('asks about a ticket that the old system has scanned, also if only a later file says so', async () => {
+it('asks about a ticket already scanned in the old system, even if only a later file shows the scan', async () => {
   const rows = (state: string) => [
     'K1,770001,play,1,1,20,Ida Varga,checked in',
     `K2,770002,play,1,2,20,Ole Brandt,${state}`,
@@ -64,12 +67,12 @@ it('asks about a ticket that the old system has scanned, also if only a later fi
   expect(await scan('770001')).toBe('already-in')
 })
 
-it('says that a list has cancelled a ticket, which need not have been refunded', async () => {
+it('reports that a list cancelled a ticket, without implying a refund', async () => {
   await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,expired')
   expect(await verdictOn('770001')).toMatchObject({ result: 'refunded', isWithdrawn: true })
 })
 
-it('gives a party’s barcode to the next ticket after a reprint, and counts no printed ticket with it', async () => {
+it('moves a party’s barcode to the next ticket after a reprint, and excludes printed tickets from its count', async () => {
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid')
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
   await venue.foyer.staff.paper.reprint({ ...stepOn(await orderWith('K1')), places })
@@ -80,7 +83,7 @@ it('gives a party’s barcode to the next ticket after a reprint, and counts no 
   })
 })
 
-it('takes back no barcode with which a guest has come in', async () => {
+it('does not undo a barcode that a customer was admitted with', async () => {
   for (const code of ['770001', '770002'])
     await imported(`${code}.csv`, `K1,${code},play,1,1,20,Ida Varga,paid`)
   expect(await scan('770002')).toBe('admitted')
@@ -90,7 +93,7 @@ it('takes back no barcode with which a guest has come in', async () => {
   expect(await venue.takenBack('770002.csv')).toMatchObject({ undone: 0 })
 })
 
-it('counts a guest whom the old system has scanned like any other, also after a refund', async () => {
+it('counts a customer scanned in the old system like any other, even after a refund', async () => {
   await imported(
     'a.csv',
     'K1,770001,play,1,1,20,Ida Varga,checked in',
@@ -118,7 +121,7 @@ it('counts a guest whom the old system has scanned like any other, also after a 
   expect(await attendance()).toEqual([0, 0, null, null, 1, 1])
 })
 
-it('knows a barcode that it has let in anyway, once its list has come', async () => {
+it('recognises a barcode admitted by override once its list is imported', async () => {
   expect(await scan('nonsense')).toBe('unreadable')
   for (const scanId of [newId(), newId()])
     await venue.foyer.staff.door.scan({ scanId, way: 'in', readings: ['770001'], despite: 'unreadable' })
@@ -128,7 +131,8 @@ it('knows a barcode that it has let in anyway, once its list has come', async ()
     )
   await expect.poll(handedIn, { timeout: 10_000 }).toHaveLength(2)
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,paid', 'K2,770002,play,1,4,20,Ole Brandt,paid')
-  // The door hears of orders and of entries by two watches, and a scan between them would let the guest in again.
+  // The door receives orders and entries through separate watches, so a scan between the two updates would admit the
+  // customer again.
   const inside = async () =>
     (await venue.foyer.staff.door.find({ text: 'varga' })).parties[0]?.tickets.filter(({ used }) => used)
   await expect.poll(inside, { timeout: 10_000 }).toHaveLength(2)
@@ -164,14 +168,14 @@ it('names the performance of a ticket that is years old', async () => {
   })
 })
 
-it('takes the rows of an order that have one barcode for a party, if told so', async () => {
+it('treats an order’s rows with the same barcode as a party, on request', async () => {
   const rows = ['Order,Barcode,Event,Row,Seat,Price', 'K1,770001,play,1,1,20', 'K1,770001,play,1,2,10']
   expect(await venue.imported('a.csv', rows)).toMatchObject({ written: 0, rejected: 1 })
   expect(await venue.imported('a.csv', rows, '--answers', 'party-code=party')).toMatchObject({ written: 2 })
   expect(await verdictOn('770001')).toMatchObject({ result: 'admitted', companions: ['stalls.1'] })
 })
 
-it('shows a whole party whose first guest is in, if a later file has only the others', async () => {
+it('shows the whole party when its first member is admitted and a later file has only the others', async () => {
   const party = (seats: string, total: number) => [
     'Order,Barcode,Event,Row,Seats,Total',
     `K1,6001,play,1,${seats},${total}`,
@@ -183,7 +187,7 @@ it('shows a whole party whose first guest is in, if a later file has only the ot
   expect(said).not.toContain('but not in this one')
 })
 
-it('settles the entries of a cancelled and an unpaid ticket that a later list has as paid, also on another seat', async () => {
+it('resolves the admissions of a cancelled and an unpaid ticket that a later list shows as paid, even on another seat', async () => {
   await imported(
     'a.csv',
     'K1,770001,play,1,1,20,Ida Varga,cancelled',
@@ -210,7 +214,7 @@ it('settles the entries of a cancelled and an unpaid ticket that a later list ha
   await expect.poll(() => scan('770001'), { timeout: 10_000 }).toBe('already-in')
 })
 
-it('lets the usher choose where one guest’s number is another’s barcode, or another’s number', async () => {
+it('lets the usher choose when one customer’s number matches another’s barcode or number', async () => {
   const { door } = venue.foyer.staff
   const list = (...rows: string[]) => ['Order,Barcode,Event,Row,Seat,Name', ...rows]
   await venue.imported('a.csv', list('8001,4455,play,1,1,Ida Varga', '4455,9900,play,1,2,Ole Brandt'))
@@ -226,9 +230,9 @@ it('lets the usher choose where one guest’s number is another’s barcode, or 
   expect([verdict?.result, verdict?.name]).toEqual(['receipt', undefined])
 })
 
-it('forgets the guests of an import that is taken back', async () => {
+it('forgets the customers of an undone import', async () => {
   const { door } = venue.foyer.staff
-  // A door that opens reads its whole list anew, so that comes first.
+  // A door reloads its whole list when it opens, so let that happen first.
   await verdictOn('nonsense')
   await imported('a.csv', 'K100,770001,play,1,1,20,,paid')
   const listed = async () => (await door.find({ text: 'K100' })).parties
@@ -237,7 +241,7 @@ it('forgets the guests of an import that is taken back', async () => {
   await expect.poll(listed, { timeout: 10_000 }).toEqual([])
 })
 
-it('warns of an older file that makes an order unpaid again, and leaves one whose guest is in', async () => {
+it('warns when an older file makes an order unpaid again, and skips an order whose customer has been admitted', async () => {
   const rows = (state: string) =>
     ['K1', 'K1', 'K2'].map((order, n) => `${order},77000${n},play,1,${n + 1},20,Guest ${order},${state}`)
   await imported('a.csv', ...rows('unpaid'))

@@ -15,7 +15,7 @@ ticketImportsForEachTest(answerOf, created => {
   venue = created
 })
 
-it('warns of a gift card whose zeros were put back, and ends one that was only a test', async () => {
+it('warns about a gift card whose leading zeros were restored, and clears a test card’s balance', async () => {
   await venue.imported('a.csv', ['Gift card,Balance', '4711,20'])
   expect((await venue.imported('b.csv', ['Gift card,Balance', '0004711,20'], '--trial')).said).toContain(
     'more or fewer zeros',
@@ -24,18 +24,18 @@ it('warns of a gift card whose zeros were put back, and ends one that was only a
   expect(await venue.foyer.staff.codes.gift({ code: '4711' })).toMatchObject({ balanceMinor: 0 })
 })
 
-it('says what taking back removes, and what it only sets back', async () => {
+it('reports what an undo removes and what it only reverts', async () => {
   await venue.imported('a.csv', ['Code,Balance', 'GC1001,20'])
   await venue.imported('b.csv', ['Code,Balance', 'GC1001,15', 'GC1002,30', 'GC1003,30'])
   expect((await venue.takenBack('b.csv')).said).toContain('Removed: 2. Set back to before the import: 1.')
 })
 
-it('says that it has kept cards which are all blocked', async () => {
+it('reports that it recorded the cards even though all are blocked', async () => {
   const { written, said } = await venue.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked'])
   expect([written, said]).toEqual([0, expect.stringMatching(/the door can say so: 1.\nDone/)])
 })
 
-it('writes off a card that a later file has ended', async () => {
+it('writes off a card that a later file has expired', async () => {
   await venue.imported('a.csv', ['Code,Balance,Expires', 'GC1001,20,2099-12-31'])
   await venue.imported('b.csv', ['Code,Balance,Expires', 'GC1001,20,2020-12-31'])
   const cards = await allUnder(venue.foyer.keys, keyspace.gift.prefix())
@@ -44,7 +44,7 @@ it('writes off a card that a later file has ended', async () => {
   ])
 })
 
-it('says that the venue has issued a card of that code itself', async () => {
+it('reports that the venue has already issued a card with that code', async () => {
   const own = keyspace.gift.encode({ balanceMinor: 50_00, issuedMinor: 50_00, currency: 'EUR' })
   await venue.foyer.keys.txn({ compare: [], success: [put(keyspace.gift.key('RAFFLE50'), own)] })
   expect((await venue.imported('a.csv', ['Code,Balance', 'RAFFLE50,10'])).said).toContain(
@@ -52,12 +52,12 @@ it('says that the venue has issued a card of that code itself', async () => {
   )
 })
 
-it('says that taking back forgets a blocked card', async () => {
+it('reports that an undo forgets a blocked card', async () => {
   await venue.imported('a.csv', ['Code,Balance,Status', 'GC1001,20,blocked', 'GC1002,20,active'])
   expect((await venue.takenBack('a.csv')).said).toContain('1 row. Also 1 blocked or ended card')
 })
 
-it('offers no reports in the currency of a card that was taken back', async () => {
+it('offers no reports in the currency of a card whose import was undone', async () => {
   const filter = { from: '2020-01-01', until: '2099-01-01' }
   const offered = async () =>
     (await readNow(venue.foyer.keys, { names: ['overview'], filter }, quietLog)).currencies

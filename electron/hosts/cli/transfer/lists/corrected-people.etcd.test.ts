@@ -11,21 +11,21 @@ const { orderWith } = ticketImportsForEachTest(answerOf, created => {
   venue = created
 })
 
-it('takes a corrected name, and corrections that come with the first numbers', async () => {
+it('accepts a corrected name, and corrections in the first file that has customer numbers', async () => {
   await venue.imported('a.csv', ['Name,Email,Phone', 'Jon Smith,jon@example.org,01584 111111'])
   await venue.imported('b.csv', ['Name,Email', 'John Smith,jon@example.org'])
   await venue.imported('c.csv', ['ID,Name,Email,Phone', '7,J Smith,jon@example.org,01584 222222'])
   expect(await broughtOf(venue, keyspace.user)).toMatchObject([{ name: 'John Smith', phone: '01584 222222' }])
 })
 
-it('doubles neither of two who share an address when the sheet is sorted anew', async () => {
+it('does not duplicate two people who share an address when the sheet is re-sorted', async () => {
   const rows = ['Ann Lee,lee@example.org', 'Bob Lee,lee@example.org']
   await venue.imported('a.csv', ['Name,Email', ...rows])
   await venue.imported('b.csv', ['Name,Email', ...rows.toReversed()])
   expect(await broughtOf(venue, keyspace.user)).toHaveLength(2)
 })
 
-it('removes the buyer of two imports when the later is taken back last', async () => {
+it('removes a buyer in two imports when the later import is undone last', async () => {
   for (const n of [1, 2])
     await venue.imported(`${n}.csv`, [
       'Order,Name,Email,Event,Row,Seat,Price',
@@ -45,7 +45,7 @@ it('finds a buyer by her surname and her address, and keeps the fuller name', as
   expect(await broughtOf(venue, keyspace.user)).toMatchObject([{ name: 'Edith Crane' }])
 })
 
-it('gives nobody the telephone number of another who has the same address', async () => {
+it('does not give a customer the phone number of someone else at the same address', async () => {
   await venue.imported('a.csv', ['Name,Email,Phone', 'Cat Dean,cat@example.org,01632 960103'])
   for (const [name, answer] of [
     ['Dan East', 'Y'],
@@ -59,7 +59,7 @@ it('gives nobody the telephone number of another who has the same address', asyn
   expect(people.sort()).toEqual(['Cat Dean 01632 960103', 'Dan East 01632 960104'])
 })
 
-it('puts an address that is somebody else’s into the notes of a customer who has none', async () => {
+it('puts an address that belongs to someone else in the notes of a customer without one', async () => {
   const headings = 'Customer number,Name,Email'
   await venue.imported('a.csv', [headings, '1,Tom Varga,home@example.org', '2,Ida Varga,'])
   const later = [headings, '1,Tom Varga,', '2,Ida Varga,home@example.org']
@@ -78,7 +78,7 @@ it('keeps the address of a customer whose later row has another town and no stre
   expect(entries).toContainEqual(expect.objectContaining({ address: '6 Bell Ln\nLudlow', notes: 'Hereford' }))
 })
 
-it('keeps apart two people of one surname who share an email address', async () => {
+it('keeps two people separate when they share a surname and an email address', async () => {
   const people = (name: string, ...rows: string[]) =>
     venue.imported(name, ['Name,Email,Newsletter,Notes', ...rows])
   await people(
@@ -102,7 +102,7 @@ it('keeps apart two people of one surname who share an email address', async () 
   expect(buyers).toEqual(['Jean Voss', 'Mr B Voss', 'Ada Voss'].map(name => named(name)?.username))
 })
 
-it('keeps a buyer for as long as an order may return to her', async () => {
+it('keeps a buyer as long as an order could revert to her', async () => {
   for (const name of ['Nora Kemp', 'Otto Lind'])
     await venue.imported(`${name}.csv`, [
       'Order,Barcode,Name,Event,Row,Seat,Price',
@@ -120,7 +120,7 @@ it('keeps a buyer for as long as an order may return to her', async () => {
   expect(await broughtOf(venue, keyspace.user)).toEqual([])
 })
 
-it('returns no order to a buyer whose list was taken back', async () => {
+it('does not revert an order to a buyer whose import was undone', async () => {
   await venue.imported('people.csv', ['Name,Email', 'Nora Kemp,kemp@example.org'])
   for (const name of ['Nora Kemp,kemp@example.org', 'Otto Lind,lind@example.org'])
     await venue.imported(`${name[0]}.csv`, [
@@ -134,7 +134,7 @@ it('returns no order to a buyer whose list was taken back', async () => {
   ])
 })
 
-it('passes an order to another name at the same email address, once', async () => {
+it('transfers an order to another name at the same email address, only once', async () => {
   const sheet = (name: string) =>
     venue.imported(`${name}.csv`, ['Order,Name,Email,Event,Row,Seat', `K1,${name},home@example.org,play,1,1`])
   await sheet('David Dunn')

@@ -18,7 +18,7 @@ ticketImportsForEachTest(answerOf, created => {
 const programme = (name: string, row: string, ...flags: string[]) =>
   venue.imported(name, ['Show,Date,Venue,Capacity,Price,Child', row], ...flags)
 
-it('asks whether another name at the same time is a change', async () => {
+it('asks whether a different name at the same start time is a change', async () => {
   await programme('a.csv', 'Hamlett,2099-05-03 19:30,Barn,80,12,6')
   const corrected = 'Hamlet,2099-05-03 19:30,Barn,80,12,6'
   expect(await programme('b.csv', corrected)).toMatchObject({ written: 0, ok: false })
@@ -33,7 +33,7 @@ it.each(['80,12,8', '120,12,6'])('lists a performance with %s as different', asy
   )
 })
 
-it('gives a draft its first prices although it stays one, and takes back no price that was changed since', async () => {
+it('gives a draft its first prices while leaving it a draft, and does not undo a price that has since changed', async () => {
   await programme('a.csv', 'Hamlet,2099-05-03 19:30,Barn,80,,')
   await programme('b.csv', 'Hamlet,2099-05-03 19:30,Barn,80,12,6', '--answers', 'on-sale=draft')
   const [{ eventId = '', status = '' } = {}] = await broughtOf(venue, keyspace.event)
@@ -46,7 +46,7 @@ it('gives a draft its first prices although it stays one, and takes back no pric
   expect(await venue.takenBack('b.csv')).toMatchObject({ undone: 0 })
 })
 
-it('gives a further price to its section only, or as a sum off each, and exports them so', async () => {
+it('applies an extra price to its own section only, or as a discount on every section, and exports them that way', async () => {
   const hall = ['Section,Row,Seat,Price zone', 'Stalls,A,1-4,Band A', 'Circle,B,1-4,Band B']
   await venue.imported('h.csv', hall, '--as', 'plan', '--hall', 'Barn')
   const rows = [
@@ -71,7 +71,7 @@ it('gives a further price to its section only, or as a sum off each, and exports
   expect((await venue.imported('b.csv', exported, '--trial')).said).toContain('Here already: 1')
 })
 
-it('moves the doors with a start that a later file changes', async () => {
+it('moves the doors time when a later file changes the start time', async () => {
   const imported = (time: string) =>
     venue.imported('a.csv', ['Show,Date,Time', `Skiffle,2099-05-03,${time}`], '--answers', 'other-time=moved')
   await imported('Doors 7pm / show 7.45pm')
@@ -80,7 +80,7 @@ it('moves the doors with a start that a later file changes', async () => {
   expect(Date.parse(`${start}`) - Date.parse(`${doors}`)).toBe(45 * 60_000)
 })
 
-it('asks whether to put on sale only what is not on sale', async () => {
+it('offers to put on sale only performances that are not on sale yet', async () => {
   const row = 'Hamlet,2099-05-03 19:30,Barn,80,12,6'
   expect((await programme('a.csv', row)).said).toContain('Put them on sale?')
   expect((await programme('b.csv', row)).said).not.toContain('Put them on sale?')

@@ -19,7 +19,7 @@ it.each([
   ['paid', 'reserved'],
   ['reserved', 'paid'],
 ])(
-  'parts an order of which a later file has one ticket %s and one %s, and takes that back',
+  'splits an order when a later file shows one ticket as %s and one as %s, and undoes the split',
   async (...states) => {
     const sheet = (name: string, ...all: string[]) =>
       venue.imported(name, [
@@ -36,13 +36,13 @@ it.each([
   },
 )
 
-it('keeps the prices of tickets that a later list has without any', async () => {
+it('keeps ticket prices when a later list has none', async () => {
   await venue.imported('a.csv', ['Order,Event,Row,Seat,Price', 'K1,play,1,1,20'])
   await venue.imported('b.csv', ['Order,Barcode,Event,Row,Seat', 'K1,770001,play,1,1'])
   expect(await orderWith('770001')).toMatchObject({ totalMinor: 20_00 })
 })
 
-it('moves a whole party whose buyer the venue knows by a longer name', async () => {
+it('moves a whole party whose buyer is on record under a longer name', async () => {
   await venue.imported('people.csv', ['Name,Email', 'John Smith,john@example.org'])
   const sheet = (name: string, seats: string) =>
     venue.imported(name, [
@@ -54,7 +54,7 @@ it('moves a whole party whose buyer the venue knows by a longer name', async () 
   expect((await orderWith('K1')).elsewhere?.tickets).toMatchObject([{ slot: 2 }, { slot: 3 }])
 })
 
-it('adds a further sale of a known order on another day, once, if the file only adds', async () => {
+it('adds another sale to a known order on a different day, only once, if the file only adds', async () => {
   const sheet = (name: string, row: string) =>
     venue.imported(name, ['Order,Event,Tickets,Total,Sold on', row], '--answers', 'later-file=adds')
   await sheet('a.csv', 'K1,play,2,40,2026-01-05')
@@ -66,12 +66,12 @@ it('adds a further sale of a known order on another day, once, if the file only 
   expect((await venue.foyer.staff.orders.find({ of: { by: 'text', text: 'K1' } })).rows).toHaveLength(2)
 })
 
-it('refuses a barcode that differs from another only in its capitals', async () => {
+it('rejects a barcode that differs from another only in case', async () => {
   const rows = ['Order,Barcode,Event,Row,Seat,Price', 'K1,aB3dE5gH,play,1,1,20', 'K2,Ab3De5Gh,play,1,2,20']
   expect(await venue.imported('a.csv', rows)).toMatchObject({ rejected: 1 })
 })
 
-it('names only the seats that a party loses, if its first ones go', async () => {
+it('lists only the seats that a party loses when its first seats are removed', async () => {
   const sheet = (name: string, row: string, ...flags: string[]) =>
     venue.imported(name, ['Order,Barcode,Event,Row,Seats,Total', `K1,770001,play,1,${row}`], ...flags)
   await sheet('a.csv', '1-4,100')
@@ -82,7 +82,7 @@ it('names only the seats that a party loses, if its first ones go', async () => 
   expect((await orderWith('K1')).elsewhere?.changes?.flatMap(change => change.moved) ?? []).toEqual([])
 })
 
-it('names the tickets that a file without numbers lacks, although another buyer’s row is refused', async () => {
+it('lists the tickets missing from a file without numbers, even if another buyer’s row is rejected', async () => {
   const headings = 'Name,Event,Row,Seat,Price'
   await venue.imported('a.csv', [headings, 'Ida Varga,play,1,1,20', 'Ole Brandt,play,1,2,20'])
   const later = [headings, 'Ida Varga,play,1,1,20', 'Eva Falk,play,1,99,20']
@@ -91,7 +91,7 @@ it('names the tickets that a file without numbers lacks, although another buyer�
   )
 })
 
-it('counts a refund that cannot come in against the old total, and frees no seat for it', async () => {
+it('deducts a refund that cannot be imported from the old total, and does not release its seat', async () => {
   const rows = [
     'Order,Type of transaction,Event,Row,Seat,Amount',
     'K1,Sale,play,1,1,18',
@@ -102,12 +102,12 @@ it('counts a refund that cannot come in against the old total, and frees no seat
   expect(said).not.toContain('They take no seat')
 })
 
-it('gives a reservation without a price the venue’s', async () => {
+it('uses the venue’s price for a reservation that has none', async () => {
   const { totalMinor } = await venue.imported('a.csv', ['Order,Event,Row,Seat,Paid', 'K1,play,1,1-2,to pay'])
   expect([totalMinor, (await orderWith('K1')).totalMinor]).toEqual([{ EUR: 60_00 }, 60_00])
 })
 
-it('shares an order’s sum by the venue’s prices, with a carer aside', async () => {
+it('splits an order’s total by the venue’s prices, excluding a carer', async () => {
   const show = 'Hamlet,2099-05-03 19:30'
   await programme('a.csv', `${show},Barn,80,12,6`)
   const rows = [
@@ -119,7 +119,7 @@ it('shares an order’s sum by the venue’s prices, with a carer aside', async 
   expect(await venue.imported('c.csv', rows)).toMatchObject({ written: 0 })
 })
 
-it('takes a price’s name for the venue’s type that it does not negate, and says so', async () => {
+it('maps a price name to a price type that it does not negate, and reports the mapping', async () => {
   const names = [
     'Non-child',
     'Adult (no concession)',
@@ -139,7 +139,7 @@ it('takes a price’s name for the venue’s type that it does not negate, and s
   expect((await venue.imported('c.csv', lacking)).said).toContain(': Child (Hamlet) → Adult. ')
 })
 
-it('counts a ticket that stays on another date here as a difference of the file’s', async () => {
+it('counts a ticket that stays on another date here as a difference from the file', async () => {
   const rows = (event: string) => [
     'Order,Barcode,Event,Row,Seat,Price',
     `K1,770001,${event},1,1,20`,
@@ -158,13 +158,13 @@ it('counts a ticket that stays on another date here as a difference of the file�
   ])
 })
 
-it('asks what a price is for that the venue’s prices show to be a sum', async () => {
+it('asks what a price covers when the venue’s prices suggest that it is a total', async () => {
   const tried = async (price: number) =>
     (await venue.imported('a.csv', ['Order,Event,Row,Seat,Price', `K1,play,1,1-3,${price}`], '--trial')).ok
   expect([await tried(90), await tried(30)]).toEqual([false, true])
 })
 
-it('ends the old and new totals with their sum', async () => {
+it('ends the old and new totals with a grand total', async () => {
   const { said } = await venue.imported('a.csv', [
     'Order,Event,Row,Seat,Price',
     'K1,play,1,1,20',
@@ -173,7 +173,7 @@ it('ends the old and new totals with their sum', async () => {
   expect(said).toContain('Total | 2 | €45.00 | 2 | €45.00 | 0 | €0.00')
 })
 
-it('cancels the seat that a booking has lost, also where its name was corrected', async () => {
+it('cancels a seat removed from a booking, even if the booking’s name was corrected', async () => {
   const sheet = (name: string, seats: string, ...flags: string[]) =>
     venue.imported(
       `${name}.csv`,
@@ -186,7 +186,7 @@ it('cancels the seat that a booking has lost, also where its name was corrected'
   expect((await orderWith('Hill')).lines).toHaveLength(1)
 })
 
-it('shows both tickets of an order that swap their seats as changed, and keeps a new email address', async () => {
+it('shows both tickets as changed when they swap seats within an order, and keeps a new email address', async () => {
   const sheet = (email: string, ...seats: number[]) => [
     'Order,Barcode,Event,Row,Seat,Name,Email',
     ...seats.map((seat, n) => `K1,77000${n},gala,1,${seat},Ida Varga,${email}`),
@@ -200,13 +200,13 @@ it('shows both tickets of an order that swap their seats as changed, and keeps a
   ])
 })
 
-it('does not call a ticket missing whose row cannot be read', async () => {
+it('does not report a ticket as missing when its row is unreadable', async () => {
   const sheet = (price: string) => ['Order,Event,Row,Seat,Price', 'K1,gala,1,1,20', `K2,gala,1,2,${price}`]
   await venue.imported('a.csv', sheet('20'))
   expect((await venue.imported('b.csv', sheet('#VALUE!'), '--trial')).said).not.toContain('not in this one')
 })
 
-it('shows all of a party that came in cancelled, and makes it valid again', async () => {
+it('shows every ticket of a party that was imported as cancelled, and makes the party valid again', async () => {
   const sheet = (state: string, ...flags: string[]) =>
     venue.imported(
       `${state}.csv`,

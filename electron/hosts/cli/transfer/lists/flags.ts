@@ -56,7 +56,7 @@ export function listFlags(invocation: Invocation) {
   }
 }
 
-/** The match of the columns, with what `--columns` says. @throws CommandFailure */
+/** The column mapping, with `--columns` applied. @throws CommandFailure */
 export function matchWith({ columns }: ListFlags, table: ImportTable, kind: ImportKind): ColumnMapping {
   const match = matchOf(table, kind)
   for (const [heading = '', name = ''] of columns) {

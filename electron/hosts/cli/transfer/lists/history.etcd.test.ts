@@ -17,7 +17,7 @@ const { orderWith } = ticketImportsForEachTest(answerOf, created => {
 })
 
 it.each(['770001', ''])(
-  'notes a party with the barcode “%s” as moved, and cancels none of it',
+  'records a party with the barcode “%s” as moved, and cancels none of its tickets',
   async code => {
     const party = (seats: string) => [
       'Order,Barcode,Event,Row,Seats,Total,Name',
@@ -32,7 +32,7 @@ it.each(['770001', ''])(
   },
 )
 
-it('notes what a later file has added to a deposit, and asks when that is the whole price', async () => {
+it('records what a later file adds to a deposit, and asks when it reaches the full price', async () => {
   const reserved = (paid: number) => [
     'Order,Event,Row,Seats,Total,Amount paid,Status',
     `K1,gala,1,1-2,40,${paid},Reserved`,
@@ -44,7 +44,7 @@ it('notes what a later file has added to a deposit, and asks when that is the wh
   expect((await orderWith('K1')).status).toBe('sold')
 })
 
-it('gives a buyer her old number, so that a later file finds her at a new address', async () => {
+it('stores a buyer’s old customer number, so that a later file finds her at a new address', async () => {
   const people = (email: string) => ['Customer ID,Name,Email', `1014,Ida Varga,${email}`]
   await venue.imported('t.csv', ['Order,Event,Row,Seat,Name,Email', 'K1,gala,1,1,Ida Varga,ida@example.org'])
   await venue.imported('a.csv', people('ida@example.org'))
@@ -53,7 +53,7 @@ it('gives a buyer her old number, so that a later file finds her at a new addres
   expect((await orderWith('varga@example.org')).number).toBe('X00-000001')
 })
 
-it('gives a draft its prices and a text although it has tickets, but no other time', async () => {
+it('updates the prices and text of a draft that has tickets, but not its time', async () => {
   const programme = (rest: string) => [
     'ID,Event,Capacity,Start,Price,Description',
     `7,talk,5,2099-01-03 ${rest}`,
@@ -69,7 +69,7 @@ it('gives a draft its prices and a text although it has tickets, but no other ti
   expect(await venue.takenBack('q.csv')).toMatchObject({ undone: 0 })
 })
 
-it('keeps namesakes with different telephone numbers apart, in one file and in the next', async () => {
+it('keeps namesakes with different phone numbers separate, within a file and across files', async () => {
   const booked = (...rows: string[]) => [
     'Name,Phone,Event,Row,Seats,Amount',
     ...rows.map(row => `Ida Varga,030 555000${row},20`),
@@ -94,7 +94,7 @@ it('moves a ticket without a seat number to the area that a later file names', a
   expect((await orderWith('K1')).lines).toMatchObject([{ areaId: smallVenue.floor.areaId }])
 })
 
-it('takes a performance off sale that a later programme calls postponed', async () => {
+it('takes a performance off sale when a later programme lists it as postponed', async () => {
   const programme = (state: string) => [
     'Event,Capacity,Start,Price,Status',
     `talk,5,2099-01-03 20:00,12,${state}`,
@@ -105,7 +105,7 @@ it('takes a performance off sale that a later programme calls postponed', async 
   expect(entries.at(-1)).toMatchObject({ name: 'talk', isOnSale: false })
 })
 
-it('shares a row’s sum by the venue’s prices if they add up to it, and finds a barcode without its hyphens', async () => {
+it('splits a row’s total by the venue’s prices if they add up to it, and finds a barcode without its hyphens', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price,Child', 'gig,2099-01-01 20:00,9,16,9'])
   const sold = [
     'Order,Barcode,Event,Tickets,Total',
@@ -121,7 +121,7 @@ it('shares a row’s sum by the venue’s prices if they add up to it, and finds
   expect(await venue.imported('t.csv', sold)).toMatchObject({ written: 0 })
 })
 
-it('notes that an import was taken back, although a later one keeps a part of it', async () => {
+it('records an import as undone even if a later import keeps part of it', async () => {
   const sold = (seat: number) => ['Order,Event,Row,Seat', 'K1,gala,1,1', `K2,gala,1,${seat}`]
   for (const seat of [2, 3]) await venue.imported(`${seat}.csv`, sold(seat))
   await venue.takenBack('2.csv')
@@ -129,7 +129,7 @@ it('notes that an import was taken back, although a later one keeps a part of it
   expect(imports.find(record => record.fileName === '2.csv')).toMatchObject({ state: 'done', stayed: 1 })
 })
 
-it('keeps both prices where two columns could be one price type', async () => {
+it('keeps both prices when two columns could be the same price type', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price,Kids,Child', 'gig,2099-01-01 20:00,9,16,7,4'])
   const { entries } = await venue.foyer.staff.imports.all({ kind: 'events' })
   expect(entries.at(-1)).toMatchObject({
@@ -140,7 +140,7 @@ it('keeps both prices where two columns could be one price type', async () => {
   })
 })
 
-it('leaves an order to its guest, if another list has its number with another name and barcode', async () => {
+it('leaves an order with its customer if another list uses its number with a different name and barcode', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
   const sold = (rest: string) => ['Order,Event,Name,Barcode', `2007,gig,${rest}`]
   await venue.imported('a.csv', sold('Ida Varga,880041'))
@@ -152,7 +152,7 @@ it('leaves an order to its guest, if another list has its number with another na
     expect((await orderWith(name)).elsewhere?.tickets).toMatchObject([{ code }])
 })
 
-it('takes a price type back with the last performance that has it, and leaves those of the venue', async () => {
+it('removes an imported price type with the last performance that uses it, and keeps the venue’s own', async () => {
   const listed = async () => (await venue.foyer.staff.events.lists({})).priceTypes.map(priceType => priceType.name)
   const before = await listed()
   const programme = (name: string, day: string) =>
@@ -169,7 +169,7 @@ it('takes a price type back with the last performance that has it, and leaves th
   expect(await listed()).toEqual(expect.arrayContaining(before))
 })
 
-it('names a price that lacks its decimal point, and a sum without a count that is more than one ticket’s', async () => {
+it('flags a price missing its decimal point, and a total with no quantity that exceeds one ticket’s price', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
   const { said } = await venue.imported(
     't.csv',
@@ -180,13 +180,13 @@ it('names a price that lacks its decimal point, and a sum without a count that i
   expect(said).toMatch(/for several people, and no seats: 2 rows.*K2: 48/)
 })
 
-it('takes a senior whom the venue does not know for a concession', async () => {
+it('treats a senior ticket as a concession if the venue has no senior price', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price,Concession', 'gig,2099-01-01 20:00,9,16,12'])
   await venue.imported('t.csv', ['Order,Event,Type,Price', 'K1,gig,Senior,12'])
   expect((await orderWith('K1')).lines).toMatchObject([{ priceType: 'concession' }])
 })
 
-it('says that a performance with guests stays on sale, and that a blocked card is valid again', async () => {
+it('reports that a performance with customers stays on sale, and that a blocked card is valid again', async () => {
   const programme = (state: string) => [
     'Event,Start,Capacity,Price,Status',
     `gig,2099-01-01 20:00,9,16,${state}`,
@@ -215,7 +215,7 @@ it('adds a party with another barcode to its order, if the file only adds', asyn
   ])
 })
 
-it('names the prices that it does not take of a performance whose time has changed', async () => {
+it('lists the prices that it skips for a performance whose time has changed', async () => {
   const programme = (rest: string) => ['ID,Event,Capacity,Start,Price,Child', `7,gig,9,2099-01-01 ${rest}`]
   await venue.imported('p.csv', programme('20:00,16,5'))
   expect((await venue.imported('q.csv', programme('20:30,16,6'), '--trial')).said).toMatch(
@@ -223,7 +223,7 @@ it('names the prices that it does not take of a performance whose time has chang
   )
 })
 
-it('counts all tickets of an order whose payment a take-back undoes, and prices a reservation of which nothing is paid', async () => {
+it('counts all tickets of an order whose payment is reversed by an undo, and prices an unpaid reservation', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
   const sold = (rest: string) => ['Order,Event,Tickets,Amount paid,Status', `K1,gig,${rest}`]
   await venue.imported('a.csv', sold('3,0,reserved'))
@@ -232,7 +232,7 @@ it('counts all tickets of an order whose payment a take-back undoes, and prices 
   expect(await venue.takenBack('b.csv')).toMatchObject({ undone: 3, restored: 3 })
 })
 
-it('does not double an order that was changed here, if a later file has it on another date with another barcode', async () => {
+it('does not duplicate an order changed here when a later file has it with a different date and barcode', async () => {
   const sold = (rest: string) => [
     'Order,Name,Seats,Total,Event,Barcode',
     `K1,Mo Mann,Row 1 Seats 1-3,60,${rest}`,
@@ -252,7 +252,7 @@ it('does not double an order that was changed here, if a later file has it on an
   expect(other.said.match(/770001/g), 'only one of its tickets has the barcode').toHaveLength(1)
 })
 
-it('shows the old and the new time of the doors', async () => {
+it('shows the old and new doors times', async () => {
   const programme = (doors: string) => ['Event,Capacity,Start,Doors', `gig,9,2099-01-01 20:00,${doors}`]
   await venue.imported('p.csv', programme('19:00'))
   expect((await venue.imported('q.csv', programme('19:30'), '--trial')).said).toContain(
@@ -260,7 +260,7 @@ it('shows the old and the new time of the doors', async () => {
   )
 })
 
-it('counts the tickets that stay as their own import brought them', async () => {
+it('counts the tickets that remain after an undo as they were in their own import', async () => {
   const sold = (seats: string) => ['Order,Event,Row,Seats', `K1,gala,1,${seats}`]
   for (const seats of ['1-3', '1-4']) await venue.imported(`${seats}.csv`, sold(seats))
   await venue.takenBack('1-3.csv')
@@ -268,7 +268,7 @@ it('counts the tickets that stay as their own import brought them', async () => 
   expect(imports.find(record => record.fileName === '1-3.csv')).toMatchObject({ stayed: 3 })
 })
 
-it('knows a used voucher by the uses that it has left', async () => {
+it('recognises a partly used voucher by its remaining uses', async () => {
   const list = (uses: number) => ['Promo code,Discount,Max uses', `FIVER,5%,${uses}`]
   await venue.imported('a.csv', list(20))
   const { staff } = venue.foyer
@@ -281,14 +281,14 @@ it('knows a used voucher by the uses that it has left', async () => {
   expect((await venue.imported('b.csv', list(5), '--trial')).said).toContain('Different here')
 })
 
-it('says that a new voucher has the code of a gift card', async () => {
+it('reports that a new voucher has the same code as a gift card', async () => {
   await venue.imported('a.csv', ['Gift card,Balance', 'GV-0001,20'])
   expect((await venue.imported('b.csv', ['Promo code,Discount', 'GV-0001,5%'], '--trial')).said).toContain(
     'shares its code',
   )
 })
 
-it('gives a guest in a wheelchair such a place, and the carer the seat beside it', async () => {
+it('gives a wheelchair user a wheelchair space, and the carer the seat beside it', async () => {
   const marks: Record<string, Partial<PlanSeat>> = {
     's1-2-1': { kind: 'wheelchair' },
     's1-2-2': { kind: 'companion', companionOf: 's1-2-1' },

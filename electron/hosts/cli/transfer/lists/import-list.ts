@@ -91,7 +91,7 @@ interface ListFile extends Pick<Invocation, 'signal'> {
   flags: ListFlags
 }
 
-/** Without `imports`, the trial sees only the file. */
+/** Without `imports`, the preview is based on the file alone. */
 async function bring(
   { kind, name: fileName, table, flags, signal }: ListFile,
   imports?: Imports,
@@ -123,7 +123,7 @@ async function bring(
   }
   const isOpen = questions.some(question => question.isOpen)
   const by = commandActor()
-  // Until the seller is known, the venue would judge the rows by a guess.
+  // Until the seller is known, the rows could only be validated against a guess.
   const isSellerOpen = questions.some(question => question.id === 'seller' && question.isOpen)
   const send = async (isTrial: boolean) =>
     isSellerOpen
@@ -136,7 +136,7 @@ async function bring(
             goesOn: () => !signal.aborted,
           })
         : { ...noVerdicts(), importId: undefined, fates: found.entries.map(() => 'new' as const) }
-  // Only the venue knows whether a seat is taken.
+  // Only the venue's data shows whether a seat is taken.
   const tried = kind === 'tickets' && !flags.allowsRejected ? await send(true) : undefined
   const ok = !isOpen && (flags.allowsRejected || rejected.length + (tried?.refused.length ?? 0) === 0)
   const isTrial = flags.isTrial || !ok

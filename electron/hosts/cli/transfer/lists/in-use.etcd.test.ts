@@ -11,7 +11,7 @@ import { holdSingle } from '../../../../tools/testing/season-venue'
 import { cash } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
-/* Imports beside what the venue does itself. */
+/* Tests how imports interact with the venue's own activity. */
 
 let venue: Importing
 const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
@@ -22,7 +22,7 @@ const firstSeat = { eventId: 'play', areaId: 'stalls', slot: 0 }
 const imported = (name: string, ...rows: string[]) =>
   venue.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
 
-it('owes an exchanged ticket’s extra payment the way it came, when its new date is cancelled', async () => {
+it('owes an exchange’s extra payment back to the original payment method when the new date is cancelled', async () => {
   const { staff } = venue.foyer
   await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid', 'K1,770002,play,1,2,20,Ida Varga,paid')
   const { basketId } = await holdSingle(staff, 'gala', 0)
@@ -61,7 +61,7 @@ it('keeps a comp free on another seat, and a subscriber’s saving on another da
   await agreesWithReportCheck()
 })
 
-it('gives another date to a ticket whose price type no performance has, and does not void that for cash', async () => {
+it('moves a ticket to another date when no performance has its price type, and does not void the exchange for cash', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', ['Order,Event,Row,Seat,Ticket type,Price', 'K1,gala,1,1,Student,12'])
   await staff.events.cancel({ eventId: 'gala' })
@@ -88,7 +88,7 @@ it('still has to print an order that is left for collection', async () => {
   expect(await venue.foyer.staff.pickUps.leave({ orderId })).toMatchObject({ isPrinted: false })
 })
 
-it('leaves a party’s barcode with those who have yet to pay', async () => {
+it('keeps a party’s barcode on the tickets that are still unpaid', async () => {
   const { staff } = venue.foyer
   await imported('a.csv', 'K1,770001,play,1,1-3,20,Ida Varga,reserved')
   const { orderId } = await orderWith('K1')
@@ -118,7 +118,7 @@ it('finds a UPC that a scanner sends as EAN, and the other way round', async () 
   expect([await scan('0036000291452'), await scan('012345678905')]).toEqual(['admitted', 'admitted'])
 })
 
-it('issues no gift card with a code that the old system has blocked', async () => {
+it('does not issue a gift card with a code that the old system has blocked', async () => {
   await venue.imported('a.csv', ['Gift card,Balance,Status', 'G100,20,blocked'])
   const gift = { operationId: newId(), code: 'G100', amountMinor: 10_00, currency: 'EUR' }
   expect(await refusalOf(venue.foyer.staff.codes.issueGift(gift))).toHaveProperty('code')
@@ -136,7 +136,7 @@ it('erases a note that a later file has added to', async () => {
   await expect.poll(async () => JSON.stringify(await orderWith('X00-000001'))).not.toContain('900123')
 })
 
-it('keeps the start that a ticket was sold for, when a file comes after a postponement', async () => {
+it('keeps the start time that a ticket was sold for when a file is imported after a postponement', async () => {
   const sheet = (note: string) =>
     venue.imported(`${note}.csv`, ['Order,Event,Row,Seat,Price,Notes', `K1,gala,1,1,20,${note}`])
   await sheet('Aisle')
@@ -148,20 +148,20 @@ it('keeps the start that a ticket was sold for, when a file comes after a postpo
   expect((await orderWith('K1')).lines).toMatchObject([{ eventStart: seen.start }])
 })
 
-it('says that a seat is only in a basket', async () => {
+it('reports that a seat is only in a basket', async () => {
   await holdSingle(venue.foyer.staff, 'play', 0)
   expect((await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid')).said).toContain(
     'but in the basket of',
   )
 })
 
-it('says that a new customer does not get the address that another has', async () => {
+it('reports that a new customer is not given an address that another customer already has', async () => {
   await venue.imported('a.csv', ['Name,Email', 'Ken Lowe,ken@example.org'])
   const { said } = await venue.imported('b.csv', ['Name,Email', 'Pippa Stone,ken@example.org'], '--trial')
   expect(said).toMatch(/somebody else has the email address.*Ken Lowe/s)
 })
 
-it('takes a corrected name on the same seats for the same booking, and another name for a clash', async () => {
+it('treats a corrected name on the same seats as the same booking, and a different name as a double sale', async () => {
   const sheet = (name: string) =>
     venue.imported(`${name}.csv`, ['Name,Event,Row,Seats,Total', `${name},play,1,1-2,40`])
   await sheet('Una Sim')
@@ -171,7 +171,7 @@ it('takes a corrected name on the same seats for the same booking, and another n
   expect(await sheet('Ole Brandt')).toMatchObject({ rejected: 1 })
 })
 
-it('knows a customer whose street is shortened, and counts one that a later file keeps from being taken back', async () => {
+it('recognises a customer with an abbreviated street, and counts one that cannot be undone because of a later file', async () => {
   await venue.imported('a.csv', ['Name,Address', 'Ann Lee,9 Corve Street', 'Bo Day,2 Bell Lane'])
   expect(
     await venue.imported('b.csv', ['Name,Address,Phone', 'Ann Lee,9 Corve St,01584 876543']),
@@ -181,7 +181,7 @@ it('knows a customer whose street is shortened, and counts one that a later file
   expect(imports).toMatchObject([{ made: 0, changed: 1 }, { stayed: 1 }])
 })
 
-it('refunds nothing onto a gift card in another currency', async () => {
+it('does not refund to a gift card in another currency', async () => {
   const { staff } = venue.foyer
   await venue.imported('g.csv', ['Gift card,Balance,Currency', 'G100,15,GBP'])
   await imported('a.csv', 'K1,770001,play,1,1,20,Ida Varga,paid')
@@ -192,7 +192,7 @@ it('refunds nothing onto a gift card in another currency', async () => {
   expect(await staff.codes.gift({ code: 'G100' })).toMatchObject({ balanceMinor: 15_00 })
 })
 
-it('names a gift card that both systems have spent alike, and keeps it after its sale was voided', async () => {
+it('flags a gift card spent by the same amount in both systems, and keeps it after its sale is voided', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', ['Gift card,Balance', 'G100,50'])
   const payments = [{ method: 'gift', code: 'G100', amountMinor: 30_00 } as const]
@@ -204,7 +204,7 @@ it('names a gift card that both systems have spent alike, and keeps it after its
   expect(await venue.takenBack('a.csv')).toMatchObject({ stay: [{ name: 'G100', why: 'has-paid' }] })
 })
 
-it('warns of a deposit that has grown in the old system since the rest was paid here', async () => {
+it('warns about a deposit that has increased in the old system since the balance was paid here', async () => {
   const sheet = (paid: number) =>
     venue.imported(`${paid}.csv`, [
       'Order,Event,Row,Seat,Total,Amount paid,Status',
@@ -216,7 +216,7 @@ it('warns of a deposit that has grown in the old system since the rest was paid 
   expect((await sheet(20)).said).toContain('check the payment')
 })
 
-it('counts a guest whose list still has the old date among those who bought before a postponement', async () => {
+it('counts a customer whose list still shows the old date as having bought before the postponement', async () => {
   const { staff } = venue.foyer
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
   const { eventId = '', start: seenStart = '' } =
@@ -244,7 +244,7 @@ it('counts a guest whose list still has the old date among those who bought befo
   expect(await venue.imported('t.csv', sold)).toMatchObject({ written: 0 })
 })
 
-it('does not send the manager to a later import that cannot free a used card', async () => {
+it('does not refer the manager to a later import when undoing it would not release a used card', async () => {
   const { staff } = venue.foyer
   for (const balance of [40, 30])
     await venue.imported(`${balance}.csv`, ['Gift card,Balance', `G100,${balance}`])

@@ -16,7 +16,7 @@ const { orderWith, scan, agreesWithReportCheck } = ticketImportsForEachTest(answ
 const file = (...rows: string[]) => ['Order,Barcode,Event,Row,Seat,Price,Name', ...rows]
 const seatsOf = async (text: string) => (await orderWith(text)).lines.map(({ slot }) => slot + 1)
 
-it('gives a row the seat that a row further down has left', async () => {
+it('gives a row a seat that is vacated by a later row', async () => {
   await venue.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga', 'K2,1002,gala,1,2,20,Ole Brandt'))
   const later = file(
     'K3,1003,gala,1,1,20,Noor Haddad',
@@ -31,14 +31,14 @@ it('gives a row the seat that a row further down has left', async () => {
   expect(await Promise.all(['Varga', 'Brandt'].map(seatsOf))).toEqual([[1], [2]])
 })
 
-it('gives no order the number of one that was taken back', async () => {
+it('does not reuse the number of an undone order', async () => {
   await venue.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga'))
   await venue.takenBack('a.csv')
   await venue.imported('b.csv', file('K2,1002,gala,1,2,20,Ole Brandt'))
   expect((await orderWith('Brandt')).number).toBe('X00-000002')
 })
 
-it('keeps the zeros of barcodes and order numbers that a later file has lost', async () => {
+it('keeps the leading zeros of barcodes and order numbers when a later file has dropped them', async () => {
   await venue.imported('a.csv', file('007,00410001,play,1,1,20,Ida Varga'))
   expect(await venue.imported('b.csv', file('7,410001,play,1,1,20,Ida Varga'))).toMatchObject({
     written: 0,
@@ -47,7 +47,7 @@ it('keeps the zeros of barcodes and order numbers that a later file has lost', a
   expect(await scan('00410001')).toBe('admitted')
 })
 
-it('knows a customer with a new email address by name and telephone, and takes back an address that was passed on', async () => {
+it('matches a customer with a new email address by name and phone, and undoes the transfer of an address', async () => {
   const people = (...rows: string[]) => ['Name,Email,Phone', ...rows]
   const addresses = async () =>
     (await allUnder(venue.foyer.keys, keyspace.user.prefix()))
@@ -66,20 +66,20 @@ it('knows a customer with a new email address by name and telephone, and takes b
   expect(await addresses()).toEqual(['Rita Sale home@example.org', 'Seth Sale undefined'])
 })
 
-it('turns away a barcode that a later file has replaced, and still finds its order', async () => {
+it('rejects a barcode that a later file has replaced, but still finds its order', async () => {
   await venue.imported('a.csv', file('K1,1001,play,1,1,20,Ida Varga'))
   await venue.imported('b.csv', file('K1,2001,play,1,1,20,Ida Varga'))
   expect([await scan('1001'), await scan('2001')]).toEqual(['replaced', 'admitted'])
   expect((await orderWith('1001')).number).toBe('X00-000001')
 })
 
-it('cancels nothing of another buyer who has the same order number', async () => {
+it('does not cancel tickets of another buyer with the same order number', async () => {
   await venue.imported('a.csv', file('1,1001,gala,1,1,20,Ida Varga'))
   await venue.imported('b.csv', file('1,1002,gala,1,2,20,Ole Brandt'))
   expect(await Promise.all(['Varga', 'Brandt'].map(seatsOf))).toEqual([[1], [2]])
 })
 
-it('takes a cancellation back onto another standing place, if somebody has that one now', async () => {
+it('restores a cancelled ticket to another standing place if the original is now taken', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,5,20'])
   const standing = (...rows: string[]) => ['Order,Barcode,Event,Section,Price,Name,Status', ...rows]
   await venue.imported('a.csv', standing('K1,1001,gig,Floor,20,Ida Varga,paid'))
@@ -90,7 +90,7 @@ it('takes a cancellation back onto another standing place, if somebody has that 
   expect(await venue.takenBack('a.csv')).toMatchObject({ undone: 1, stay: [] })
 })
 
-it('leaves an order with its buyer, although she has another name by now', async () => {
+it('keeps an order with its buyer after her name changes', async () => {
   const people = (name: string) => ['Customer ID,Name,Email', `1003,${name},ZOE@example.org`]
   const sold = ['Order,Event,Row,Seat,Name,Email', 'K1,gala,1,1,Zoe Bronte,zoe@example.org']
   await venue.imported('a.csv', people('Zoe Bronte'))
@@ -100,13 +100,13 @@ it('leaves an order with its buyer, although she has another name by now', async
   expect((await orderWith('Clarke')).number).toBe('X00-000001')
 })
 
-it('removes a gift card that two imports have written, once both are taken back', async () => {
+it('removes a gift card written by two imports once both are undone', async () => {
   for (const sum of [30, 20]) await venue.imported(`${sum}.csv`, ['Gift card,Balance', `K100,${sum}`])
   for (const sum of [20, 30]) await venue.takenBack(`${sum}.csv`)
   expect(await allUnder(venue.foyer.keys, keyspace.gift.prefix())).toEqual([])
 })
 
-it('follows a later file that has another price type or day of sale', async () => {
+it('applies a later file that changes the price type or the sale date', async () => {
   const sold = (more: string) => [
     'Order,Event,Row,Seat,Price,Ticket type,Order date',
     `K1,gala,1,1,20,${more}`,
@@ -121,7 +121,7 @@ it('follows a later file that has another price type or day of sale', async () =
   await agreesWithReportCheck()
 })
 
-it('blocks a gift card again when the import that freed it is taken back', async () => {
+it('blocks a gift card again when the import that unblocked it is undone', async () => {
   for (const state of ['Blocked', 'Active'])
     await venue.imported(`${state}.csv`, ['Gift card,Balance,Status', `K100,20,${state}`])
   await venue.takenBack('Active.csv')
@@ -140,7 +140,7 @@ it('adds a later file’s note to the order, and its address to the buyer', asyn
   expect((await orderWith('flo@example.org')).note).toBe('Old order K1 · By the aisle · Guide dog')
 })
 
-it('takes a customer back whom the till has only sent a notification', async () => {
+it('undoes the import of a customer who has only been sent a notification', async () => {
   const { keys } = venue.foyer
   await venue.imported('a.csv', ['Name,Email', 'Ena Dale,ena@example.org'])
   const [{ username } = { username: '' }] = (await allUnder(keys, keyspace.email.key('ena@example.org'))).map(
@@ -152,7 +152,7 @@ it('takes a customer back whom the till has only sent a notification', async () 
   expect(await allUnder(keys, keyspace.inbox.prefix())).toEqual([])
 })
 
-it('takes a free ticket for a comp, so that it stays free on another seat', async () => {
+it('treats a free ticket as a comp, so that it stays free on another seat', async () => {
   await venue.imported('p.csv', [
     'Event,Start,Capacity,Price,Further price: Comp',
     'gig,2099-01-01 20:00,5,20,0',
@@ -162,7 +162,7 @@ it('takes a free ticket for a comp, so that it stays free on another seat', asyn
   expect((await orderWith('K1')).lines.map(line => line.priceType)).toEqual(['comp', 'comp', 'child', 'adult'])
 })
 
-it('takes a change back, although another ticket of its order has come in', async () => {
+it('undoes a change even if another ticket in the order has been admitted', async () => {
   const sold = (seat: number) => file('K1,1001,play,1,1,20,Ida Varga', `K1,1002,gala,1,${seat},20,Ida Varga`)
   await venue.imported('a.csv', sold(2))
   expect(await scan('1001')).toBe('admitted')
@@ -175,7 +175,7 @@ it('takes a change back, although another ticket of its order has come in', asyn
   expect(await venue.takenBack('a.csv')).toMatchObject({ undone: 0 })
 })
 
-it('keeps in an order’s history what later files have changed, until they are taken back', async () => {
+it('keeps changes from later files in an order’s history until they are undone', async () => {
   await venue.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga'))
   await venue.imported('b.csv', file('K1,1001,gala,1,2,18,Ole Brandt', 'K1,1002,gala,1,3,20,Ole Brandt'))
   const [from, to] = [1, 2].map(seat => ({ placeLabel: expect.stringMatching(`${seat}$`) }))
@@ -186,7 +186,7 @@ it('keeps in an order’s history what later files have changed, until they are 
   expect((await orderWith('K1')).elsewhere?.changes).toBeUndefined()
 })
 
-it('only counts in the trial of taking back', async () => {
+it('only reports counts when previewing an undo', async () => {
   await venue.imported('a.csv', file('K1,1001,gala,1,1,20,Ida Varga', 'K2,1002,gala,1,2,20,Ole Brandt'))
   await venue.imported('b.csv', file('K2,1002,gala,1,3,20,Ole Brandt'))
   const tried = await venue.run('import', join(venue.folder, 'a.csv'), '--take-back', '--trial')
@@ -194,7 +194,7 @@ it('only counts in the trial of taking back', async () => {
   expect(await seatsOf('Varga')).toEqual([1])
 })
 
-it('finds a customer by the second number of the file', async () => {
+it('finds a customer by the second phone number in the file', async () => {
   await venue.imported('a.csv', [
     'Order,Event,Row,Seat,Name,Phone,Mobile',
     'K1,gala,1,1,Ida Varga,030 5550001,0171 5550002',
@@ -202,7 +202,7 @@ it('finds a customer by the second number of the file', async () => {
   expect((await orderWith('0171 5550002')).number).toBe('X00-000001')
 })
 
-it('reads the sheet that is asked for, and takes it back alone', async () => {
+it('reads the requested sheet, and undoes only that sheet', async () => {
   const path = join(venue.folder, 'all.xlsx')
   const sheet = (name: string, ...rows: string[]) => ({ sheet: name, data: rows.map(row => row.split(',')) })
   await writeXlsxFile([
@@ -224,7 +224,7 @@ it('reads the sheet that is asked for, and takes it back alone', async () => {
   })
 })
 
-it('gives a ticket to the spouse who shares an address, and names a buyer of whom only the name is known', async () => {
+it('gives a ticket to the spouse who shares an address, and reports a buyer known only by name', async () => {
   await venue.imported('c.csv', [
     'Name,Email,Phone',
     'Meg Yew,yews@example.org,030 5550001',
@@ -241,7 +241,7 @@ it('gives a ticket to the spouse who shares an address, and names a buyer of who
   expect((await orderWith('030 5550002')).number).toBe('X00-000001')
 })
 
-it('names tickets for a draft, and a date that a later programme lacks', async () => {
+it('reports tickets for a draft, and a date missing from a later programme', async () => {
   const programme = [
     'Event,Start,Capacity,Price',
     'gig,2099-01-01 20:00,5,20',

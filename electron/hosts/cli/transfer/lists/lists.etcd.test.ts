@@ -41,7 +41,7 @@ const people = [
   '5,Cleo Gill,cleo@example.org,,no',
 ]
 
-it('finds the venue’s customers, changes what a later file changes, and takes each import back', async () => {
+it('matches existing customers, applies changes from a later file, and undoes each import', async () => {
   const { staff } = foyer
   await staff.customers.create({ username: 'ada', name: 'Finch, Ada', email: 'ada@example.org' })
   await staff.customers.create({ username: 'ben', name: 'Ben Roth', phone: '+49 30 5550102' })
@@ -92,7 +92,7 @@ it('finds the venue’s customers, changes what a later file changes, and takes 
   expect((await customers()).filter(customer => customer.username !== buyer)).toEqual(before)
 })
 
-it('takes three imports of one customer back in turn', async () => {
+it('undoes three imports of the same customer one by one', async () => {
   await foyer.staff.customers.create({ username: 'ada', name: 'Ada Finch', email: 'ada@example.org' })
   const before = await customers()
   const columns = { Phone: '030 555 0101', Notes: 'Aisle', Street: '1 Quay' }
@@ -103,7 +103,7 @@ it('takes three imports of one customer back in turn', async () => {
   expect(await customers()).toEqual(before)
 })
 
-it('doubles nobody when two imports of one file meet, or one is stopped', async () => {
+it('creates no duplicate customers when two imports of a file run concurrently, or one is stopped', async () => {
   const { staff } = foyer
   const entries = Array.from({ length: 600 }, (_, n) => ({ name: `Guest ${n}`, phone: `030 55${1_000 + n}` }))
   const bring = (part = entries, isLast = true) =>
@@ -121,7 +121,7 @@ it('doubles nobody when two imports of one file meet, or one is stopped', async 
   expect(await customers()).toHaveLength(600)
 })
 
-it('owes imported gift cards in the books, takes them as printed until their end, and keeps one that has paid', async () => {
+it('books imported gift cards as a liability, accepts their printed codes until expiry, and keeps one that has been used', async () => {
   const { staff } = foyer
   const cards = [
     'Code;Balance;Valid until',
@@ -180,7 +180,7 @@ it('owes imported gift cards in the books, takes them as printed until their end
   ).toBeUndefined()
 })
 
-it('makes productions of a programme, sells it, and moves a date only while it has no tickets', async () => {
+it('creates productions from a programme, sells them, and moves a date only while it has no tickets', async () => {
   const { staff } = foyer
   const programme = (time: string) => [
     'ID,Show,Date,Time,Venue,Capacity,Price,Kids,Student price',
@@ -234,7 +234,7 @@ it('makes productions of a programme, sells it, and moves a date only while it h
   expect(await events()).toHaveLength(1)
 })
 
-it('exports what it reads back as unchanged', async () => {
+it('re-imports its own export as unchanged', async () => {
   await imported('a.csv', people)
   await imported('v.csv', ['Code,Discount,Valid until', 'TEN,10%,2099-01-01', 'FIVE,€5,'])
   await imported('g.csv', ['Code,Balance', '007,5'])
@@ -248,7 +248,7 @@ it('exports what it reads back as unchanged', async () => {
   expect(await readFile(join(folder, 'all.zip'), 'latin1')).toMatch(/^PK.*gift-cards\.csv/s)
 })
 
-it('refuses a file of 1 GB, and one of another kind', async () => {
+it('rejects a 1 GB file and a file of the wrong kind', async () => {
   await imported('huge.csv', ['Name'], '--trial')
   await truncate(join(folder, 'huge.csv'), 1e9)
   expect(await run('import', join(folder, 'huge.csv'))).toMatchObject({
@@ -263,7 +263,7 @@ it('refuses a file of 1 GB, and one of another kind', async () => {
   })
 })
 
-it('follows a later file that says no, blocks a card, corrects a time or cancels a date', async () => {
+it('applies a later file that withdraws consent, blocks a card, corrects a time or cancels a date', async () => {
   const consents = (...rows: string[]) => ['Name,Email,Newsletter,Consent date', ...rows]
   await imported('a.csv', consents('Una,una@example.org,Y,', 'Vic,vic@example.org,Y,2020-01-01'))
   await imported('b.csv', consents('Una,una@example.org,N,2021-01-01', 'Vic,vic@example.org,N,2020-01-01'))
@@ -308,7 +308,7 @@ it('follows a later file that says no, blocks a card, corrects a time or cancels
   ).toEqual(['01T20:00 on-sale', '02T19:30 draft', '03T19:30 draft'])
 })
 
-it('gives a draft its first prices, exports them all, and takes them back', async () => {
+it('gives a draft its first prices, exports them all, and undoes them', async () => {
   const programme = (price: string) => [
     'Show,Date,Capacity,Price,Child,Kids',
     `Winter Play,2099-03-01 19:30,80,${price}`,
@@ -328,7 +328,7 @@ it('gives a draft its first prices, exports them all, and takes them back', asyn
   await expect.poll(exported).toMatchObject({ isOnSale: false, priceMinor: undefined })
 })
 
-it('keeps a note whose cell is empty later, and dates a no from its import if it has the date of the yes', async () => {
+it('keeps a note when its cell is later empty, and uses the import date for an opt-out dated the same as the opt-in', async () => {
   const list = (row: string) => [
     'ID,Name,Tel,Mobile,Notes,Newsletter,Consent date',
     `7,Hal Ince,030 555007,0171 555007,${row},2020-01-01`,

@@ -21,7 +21,7 @@ const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => 
   venue = created
 })
 
-/** Refunds, prints again, exchanges or collects one ticket of each order, twice. */
+/** Refunds, reprints, exchanges or collects one ticket of each order, twice. */
 async function changeOrders(seed: number) {
   const { pick } = seededRandom('cashier', seed)
   const { staff, keys } = venue.foyer
@@ -52,7 +52,7 @@ async function changeOrders(seed: number) {
 }
 
 it.each([1, 2, 3, 5, 6, 8])(
-  'neither the last file nor the own export undoes what the venue has changed (seed %i)',
+  'neither the last file nor the venue’s own export undoes changes made here (seed %i)',
   async seed => {
     await openSmallVenue(venue.foyer.keys)
     const old = openOldSystem(seed)

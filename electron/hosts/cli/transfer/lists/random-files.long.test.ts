@@ -12,7 +12,7 @@ const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => 
   venue = created
 })
 
-/** The venue's tickets and old barcodes, as the old system words them. */
+/** The venue's tickets and old barcodes, in the old system's format. */
 async function exported() {
   const path = join(venue.folder, 'out.csv')
   await venue.run('export', 'tickets', path)
@@ -30,7 +30,7 @@ async function exported() {
   }
 }
 
-/** Imports four files of an old system, compares the venue with it after each, and takes them all back. */
+/** Imports four files from an old system, compares the venue with that system after each, and then undoes them all. */
 async function follow(
   old: ReturnType<typeof openOldSystem>,
   fileOf: (day: string) => string[],
@@ -58,12 +58,12 @@ async function follow(
 
 const seeds = [1, 2, 3, 14, 19, 34]
 
-it.each(seeds)('follows lists of all orders (seed %i)', seed => {
+it.each(seeds)('applies full lists of orders (seed %i)', seed => {
   const old = openOldSystem(seed)
   return follow(old, old.nextFile, 'all')
 })
 
-it.each(seeds)('follows daily lists of sales and returns (seed %i)', seed => {
+it.each(seeds)('applies daily lists of sales and returns (seed %i)', seed => {
   const old = openOldSystem(seed, { needsNumbers: true })
   return follow(old, old.nextDay, 'adds')
 })

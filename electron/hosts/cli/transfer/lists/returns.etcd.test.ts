@@ -20,13 +20,13 @@ const imported = (name: string, ...rows: string[]) =>
   venue.imported(name, file(...rows), '--answers', 'price-of=each')
 const seatsOf = async (text: string) => (await orderWith(text)).lines.map(({ slot }) => slot + 1)
 
-it('lets a party in with its one barcode after its first seat has gone back', async () => {
+it('admits a party with its single barcode after its first seat is returned', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-3,3,20,Ida Varga')
   await imported('b.csv', 'K1,2025-12-02,,play,1,1,-1,20,Ida Varga')
   expect([await seatsOf('770001'), await scan('770001')]).toEqual([[2, 3], 'admitted'])
 })
 
-it('takes back further tickets with each row that has a minus, and none twice', async () => {
+it('returns more tickets with each negative row, and never the same one twice', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
   await imported('a.csv', 'K1,2025-12-01,770001,gig,,,5,20,Ida Varga')
   const rows = ['K1,2025-12-02,770001,gig,,,-1,20,Ida Varga', 'K1,2025-12-03,,gig,,,-2,20,Ida Varga']
@@ -42,7 +42,7 @@ it('takes back further tickets with each row that has a minus, and none twice', 
   await agreesWithReportCheck()
 })
 
-it('counts a ticket that joins an order later on its own day', async () => {
+it('counts a ticket added to an order later on the day it was sold', async () => {
   const rows = [
     'K1,2025-12-16,770001,gala,1,1,1,18,Ida Varga',
     'K1,2026-01-02,770002,gala,1,2,1,21,Ida Varga',
@@ -57,7 +57,7 @@ it('counts a ticket that joins an order later on its own day', async () => {
     expect(await imported('c.csv', ...those)).toMatchObject({ written: 0 })
 })
 
-it('gives no ticket back for a performance that was cancelled since', async () => {
+it('does not restore a ticket for a performance that has since been cancelled', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga')
   await imported('b.csv', 'K1,2025-12-02,770001,gala,1,1,-1,20,Ida Varga')
   await venue.foyer.staff.events.cancel({ eventId: 'gala' })
@@ -88,7 +88,7 @@ it('lets two tickets of one order swap their seats', async () => {
   expect(await seatsOf('770001')).toEqual([2, 1])
 })
 
-it('moves no guest who has come in', async () => {
+it('does not move a customer who has been admitted', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1,1,20,Ida Varga')
   expect(await scan('770001')).toBe('admitted')
   await expect
@@ -98,7 +98,7 @@ it('moves no guest who has come in', async () => {
   expect([said, await seatsOf('K1')]).toEqual([expect.stringContaining('the guest has come in'), [1]])
 })
 
-it('lets a party in with its one barcode after the counter has refunded that ticket', async () => {
+it('admits a party with its single barcode after the counter refunds that ticket', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-2,2,20,Ida Varga')
   const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
   await venue.foyer.staff.orders.refund({
@@ -114,7 +114,7 @@ it('lets a party in with its one barcode after the counter has refunded that tic
   expect((await venue.run('import', path)).said).toContain('Here already: 1')
 })
 
-it('gives an old deposit back the chosen way, and the rest as it came', async () => {
+it('refunds an old deposit by the chosen method, and the rest by the original method', async () => {
   const { staff } = venue.foyer
   await venue.imported(
     'a.csv',
@@ -155,7 +155,7 @@ it('lists a deposit under the performance that was cancelled', async () => {
   await agreesWithReportCheck()
 })
 
-it('calls no order missing whose row is refused', async () => {
+it('does not report an order as missing when its row is rejected', async () => {
   await imported(
     'a.csv',
     'K1,2025-12-01,770001,gala,1,1,1,20,Ida Varga',
@@ -169,7 +169,7 @@ it('calls no order missing whose row is refused', async () => {
   expect([/taken by Ida/.test(said), /not in this one/.test(said)]).toEqual([true, false])
 })
 
-it('gives a standing ticket a later file’s new barcode, and tells that from a further ticket', async () => {
+it('gives a standing ticket its new barcode from a later file, and distinguishes that from an additional ticket', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,20'])
   const rows = (...codes: number[]) => codes.map(code => `K1,2025-12-01,${code},gig,,,1,20,Ida Varga`)
   await imported('a.csv', ...rows(770001, 770002))
@@ -183,7 +183,7 @@ it('gives a standing ticket a later file’s new barcode, and tells that from a 
   ])
 })
 
-it('counts what is left of a party in the totals, and calls no ticket refunded that a file has cancelled', async () => {
+it('counts the remainder of a party in the totals, and does not label a ticket cancelled by a file as refunded', async () => {
   const { orders } = venue.foyer.staff
   const rows = ['K1,2025-12-01,770001,gala,1,1-3,3,20,Ida Varga', 'K1,2025-12-02,,gala,1,3,-1,20,Ida Varga']
   const refund = async (slot: number) =>
@@ -208,7 +208,7 @@ const withSums = (name: string, ...rows: string[]) =>
   venue.imported(name, ['Order,Barcode,Event,Qty,Total,Name', ...rows], '--allow-rejected')
 const pricesOf = async (text: string) => (await orderWith(text)).lines.map(line => line.priceMinor)
 
-it('gives a later row with a minus the sense that it has beside its sale', async () => {
+it('interprets a negative row the same way in a later file as next to its sale', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,40,16'])
   const refunds = ['0,-6', ',-6', ',-32', '-1,-10']
   const sale = (n: number) => `K${n},77000${n},gig,3,48,Guest ${n}`
@@ -234,7 +234,7 @@ it('gives a later row with a minus the sense that it has beside its sale', async
   await agreesWithReportCheck()
 })
 
-it('seats a party in the row that it names, beside the seats that other rows name', async () => {
+it('seats a party in the row it specifies, alongside the seats specified by other lines', async () => {
   await imported(
     'a.csv',
     'K1,2025-12-01,770001,play,2,,2,20,Ida Varga',
@@ -246,7 +246,7 @@ it('seats a party in the row that it names, beside the seats that other rows nam
   ])
 })
 
-it('cancels the unused tickets of a party of which one has come in', async () => {
+it('cancels a party’s unused tickets after one member has been admitted', async () => {
   const list = (state: string) => ['Order,Barcode,Event,Row,Seats,Status', `K1,770001,play,1,1-3,${state}`]
   await venue.imported('a.csv', list('paid'))
   expect(await scan('770001')).toBe('admitted')
@@ -254,7 +254,7 @@ it('cancels the unused tickets of a party of which one has come in', async () =>
   expect(await seatsOf('770001')).toEqual([1])
 })
 
-it('exports a party’s barcode and who has come in, for this venue and for another', async () => {
+it('exports a party’s barcode and admissions, for this venue and for another', async () => {
   await imported('a.csv', 'K1,2025-12-01,770001,play,1,1-3,3,20,Ida Varga')
   expect(await scan('770001')).toBe('admitted')
   const path = join(venue.folder, 'out.csv')
@@ -272,7 +272,7 @@ it('exports a party’s barcode and who has come in, for this venue and for anot
   ])
 })
 
-it('keeps only those who have come in, where a later file has fewer of a party', async () => {
+it('keeps only the admitted members when a later file reduces a party', async () => {
   const list = (count: number, scanned: string) => [
     'Order,Barcode,Event,Qty,Total,Scanned',
     `K1,770001,play,${count},${count * 20},${scanned}`,
@@ -282,7 +282,7 @@ it('keeps only those who have come in, where a later file has fewer of a party',
   expect((await orderWith('770001')).lines).toHaveLength(2)
 })
 
-it('does not count a scan that an usher has taken back as a guest who has come in', async () => {
+it('does not count a scan undone by an usher as an admission', async () => {
   const { door } = venue.foyer.staff
   await imported(
     'a.csv',
@@ -304,7 +304,7 @@ it('does not count a scan that an usher has taken back as a guest who has come i
   ])
 })
 
-it('takes a party without seats for those tickets that the venue has not refunded', async () => {
+it('matches a party without seats to the tickets that the venue has not refunded', async () => {
   const sheet = (name: string, figures: string) =>
     venue.imported(name, ['Order,Barcode,Event,Tickets,Total', `K1,770001,play,${figures}`])
   await sheet('a.csv', '3,60')
@@ -322,7 +322,7 @@ it('takes a party without seats for those tickets that the venue has not refunde
   expect(proof).toMatchObject([{ old: { tickets: 2 }, new: { tickets: 2 } }])
 })
 
-it('finds nothing new in its own export of a standing party whose first ticket was printed again', async () => {
+it('finds no changes in its own export of a standing party whose first ticket was reprinted', async () => {
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,5,20'])
   await venue.imported('a.csv', ['Order,Barcode,Event,Section,Tickets,Total', 'K1,770001,gig,Floor,3,60'])
   const order = await orderWith('K1')

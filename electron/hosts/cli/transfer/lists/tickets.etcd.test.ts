@@ -42,7 +42,7 @@ async function contents() {
   return Object.fromEntries(all.flat().map(({ key, value }) => [key, JSON.parse(value)]))
 }
 
-it('brings sold tickets whose old barcodes open their orders and get in, and keeps what was used when it is taken back', async () => {
+it('imports sold tickets whose old barcodes find their orders and work at the door, and keeps used ones on undo', async () => {
   const { imported, takenBack, foyer } = venue
   const { staff } = foyer
   const empty = await contents()
@@ -86,7 +86,7 @@ it('brings sold tickets whose old barcodes open their orders and get in, and kee
   await agreesWithReportCheck()
 })
 
-it('refunds and exchanges such a ticket, and books only that', async () => {
+it('refunds and exchanges an imported ticket, and books only those changes', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', sold)
   const order = await orderWith('K1')
@@ -118,7 +118,7 @@ it('refunds and exchanges such a ticket, and books only that', async () => {
   ])
 })
 
-it('names both buyers of a seat, and both tickets of a barcode', async () => {
+it('names both buyers of the same seat, and both tickets with the same barcode', async () => {
   const { staff } = venue.foyer
   await staff.customers.create({ username: 'ben', name: 'Ben Roth' })
   await staff.selling.commit({ ...(await holdSingle(staff, 'play', 0)), buyer: 'ben', payments: cash(30_00) })
@@ -150,7 +150,7 @@ it('names both buyers of a seat, and both tickets of a barcode', async () => {
   })
 })
 
-it('follows a later file, takes each import back to the letter, and reads its own export as unchanged', async () => {
+it('applies a later file, undoes each import exactly, and reads its own export as unchanged', async () => {
   const { imported, takenBack, run, folder, foyer } = venue
   const ranges = [{ areaId: 'stalls', first: 1, last: 1 }]
   await foyer.staff.blocks.block({ operationId: newId(), eventId: 'play', ranges, kind: 'press', reason: '' })
@@ -196,7 +196,7 @@ it('follows a later file, takes each import back to the letter, and reads its ow
     .toBe('unreadable')
 })
 
-it('brings last season as history, whose subscribers can renew, and a large group', async () => {
+it('imports last season as history so that subscribers can renew, and imports a large group', async () => {
   const { staff } = venue.foyer
   const empty = await contents()
   const season = [
@@ -234,7 +234,7 @@ it('brings last season as history, whose subscribers can renew, and a large grou
   )
 })
 
-it('doubles no ticket when two imports of one file meet', async () => {
+it('creates no duplicate tickets when two imports of a file run concurrently', async () => {
   const lines = [
     'Order,Event,Date,Name',
     ...Array.from({ length: 400 }, (_, n) => `${n},Old Gig,2020-02-01 19:30,Guest ${n}`),
@@ -246,7 +246,7 @@ it('doubles no ticket when two imports of one file meet', async () => {
   expect(await allUnder(venue.foyer.keys, keyspace.order.prefix())).toHaveLength(400)
 })
 
-it('moves or lessens an order that a later file has changed, unless that file only adds or has a bad row of it', async () => {
+it('moves or reduces an order changed by a later file, unless the file only adds or has an invalid row for it', async () => {
   const file = (...rows: string[]) => ['Order,Barcode,Event,Seat,Price', ...rows]
   const held = async (number: string) =>
     (await orderWith(number)).lines.map(({ eventId, slot }) => `${eventId} ${slot}`)
@@ -274,7 +274,7 @@ it('moves or lessens an order that a later file has changed, unless that file on
   expect(await held('B')).toEqual(['next-2 0'])
 })
 
-it('lets an old barcode follow a ticket that is collected alone, and keeps its price type and its cashier', async () => {
+it('keeps the old barcode, price type and cashier of a ticket that is collected separately', async () => {
   const { staff } = venue.foyer
   const file = (state: string) => [
     'Order,Barcode,Event,Seat,Ticket type,Price,Status',
@@ -303,7 +303,7 @@ it('lets an old barcode follow a ticket that is collected alone, and keeps its p
   await agreesWithReportCheck()
 })
 
-it('keeps an erased buyer erased, and owes a cancelled night’s money, when the file comes again', async () => {
+it('keeps an erased buyer erased and a cancelled night’s refund due when the file is re-imported', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', sold)
   const { buyer: username = '' } = await orderWith('K1')
@@ -321,7 +321,7 @@ it('keeps an erased buyer erased, and owes a cancelled night’s money, when the
   await agreesWithReportCheck()
 })
 
-it('keeps the price of each column, finds a cancelled order by name, and names a code that a gift card has too', async () => {
+it('keeps each column’s price, finds a cancelled order by name, and flags a code shared with a gift card', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', sold)
   expect((await orderWith('Brandt')).status).toBe('released')
@@ -343,7 +343,7 @@ it('keeps the price of each column, finds a cancelled order by name, and names a
   expect((await staff.codes.recognise({ readings: ['GIFT-9'] })).known).not.toHaveProperty('isTicketToo')
 })
 
-it('moves a whole party with its one barcode, and finds a buyer by the number beside a short name', async () => {
+it('moves a whole party with its single barcode, and finds a buyer by the number next to a short name', async () => {
   await venue.imported('c.csv', ['Customer ID,Name,Phone', '108,Olive Pryce,030 555 108'])
   const list = (event: string, name = 'Mrs Pryce') => [
     'Order,Customer ID,Name,Event,Seats,Total,Barcode',
@@ -357,7 +357,7 @@ it('moves a whole party with its one barcode, and finds a buyer by the number be
   expect((await venue.imported('d.csv', other, '--trial')).said).toMatch(/has this customer number/)
 })
 
-it('lists the tickets that a later file without order numbers lacks', async () => {
+it('lists the tickets missing from a later file without order numbers', async () => {
   const list = (event: string) => [
     'Name,Event,Row,Seat,Price',
     'Ann Lee,play,1,1,20',

@@ -14,7 +14,7 @@ const { orderWith, agreesWithReportCheck } = ticketImportsForEachTest(answerOf, 
   venue = created
 })
 
-it('brings what was paid of a reservation as its deposit, which is used or given back here', async () => {
+it('imports the amount paid on a reservation as its deposit, which can be used or refunded here', async () => {
   const { staff } = venue.foyer
   const list = (paid: number) => [
     'Order,Name,Event,Seats,Total,Paid so far,Order date',
@@ -62,7 +62,7 @@ it('brings what was paid of a reservation as its deposit, which is used or given
   await agreesWithReportCheck()
 })
 
-it('takes the money for a past performance that is still owed, and notes a refund in part', async () => {
+it('takes an outstanding payment for a past performance, and records a partial refund', async () => {
   const list = [
     'Order,Name,Event,Date,Quantity,Total,Status',
     'S1,Clun School,Old Gig,2020-02-01 19:30,12,96,Unpaid',
@@ -88,7 +88,7 @@ it('takes the money for a past performance that is still owed, and notes a refun
   expect((await venue.run('import', own, '--trial')).said).toMatch(/Here already: 14/)
 })
 
-it('counts a reservation that is paid here in the line of the venue’s price of that name', async () => {
+it('counts a reservation paid here under the venue’s price of the same name', async () => {
   const { staff } = venue.foyer
   await venue.imported('a.csv', ['Order,Event,Row,Seat,Price,Status', 'K1,gala,1,1,30,unpaid'])
   await staff.orders.collect({ ...stepOn(await orderWith('K1')), payments: cash(30_00) })
@@ -108,7 +108,7 @@ it('counts a reservation that is paid here in the line of the venue’s price of
   await agreesWithReportCheck()
 })
 
-it('warns of a booking without a number that may have moved, and moves it with its deposit if told so', async () => {
+it('warns about a booking without a number that may have moved, and moves it with its deposit on request', async () => {
   await venue.imported('p.csv', [
     'Show,Date,Venue,Capacity,Price',
     ...[3, 4].map(day => `Hamlet,2099-05-0${day} 19:30,Barn,80,20`),

@@ -5,7 +5,7 @@ import { planText } from '#shared/languages/en/halls/plan'
 
 const linesShown = 200
 
-/** A plan in words: its rows in their order, with their seats, zones and marks. Equal rows share a line. */
+/** Describes a plan as text: its rows in order, with their seats, zones and marks. Identical rows share a line. */
 export function seatsAsRead({ sections, standing, zones }: HallPlan): string[] {
   const zoneNames = new Map(zones.map(({ zoneId, name }) => [zoneId, name]))
   const marksOf = ({ zone = '', kind, heldFor }: PlanSeat) =>

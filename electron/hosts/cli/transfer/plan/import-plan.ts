@@ -36,7 +36,7 @@ With --json the last line is {"kind":"plan","read","written","rejected","seats",
     const flags = planFlags(invocation)
     try {
       const file = openPlanFile(await contentOf(path))
-      // A file that holds no plan is refused before a cluster is started for it.
+      // Reject a file with no plan in it before starting a cluster.
       const trial = trialOf(file, { names: text.names, answers: flags.answers })
       if (flags.isTrial || placesOf(trial.plan) === 0) {
         const obstacles = obstaclesOf(trial, flags.capacity, flags.allowsRejected)
@@ -55,7 +55,7 @@ With --json the last line is {"kind":"plan","read","written","rejected","seats",
   },
 }
 
-/** Never reads much more than a plan can be, even from a pipe. */
+/** Stops reading just past the maximum size of a plan, even from a pipe. */
 async function contentOf(path: string): Promise<Uint8Array> {
   const upTo = (bytes: number) => buffer(createReadStream(path, { end: bytes }))
   try {

@@ -8,7 +8,7 @@ import { seatsAsRead } from './as-read'
 
 const rejectionsShown = 20
 
-/** Why a plan cannot be published, in sentences; none if it can. */
+/** The reasons why a plan cannot be published, as sentences. Empty if it can be. */
 export function obstaclesOf(trial: PlanImportPreview, capacity: number | undefined, allowsRejected: boolean): string[] {
   const problems = problemsOf(trial.plan, capacity)
     .filter(({ kind }) => stopsPublishing[kind])
@@ -44,7 +44,7 @@ function questionLines(asked: PlanQuestion) {
   ]
 }
 
-/** @param end what has become of the plan. `written` counts its seats */
+/** @param end the outcome for the plan; `written` is its number of seats */
 export function reportOf(
   trial: PlanImportPreview,
   obstacles: string[],

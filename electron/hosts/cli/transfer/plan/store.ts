@@ -10,13 +10,13 @@ import { commandActor } from '../../trail'
 import type { PlanFlags } from './flags'
 import { type HallLayoutRow, named, namesOf, type PlanTarget } from './venue'
 
-/** The layout that a file goes into. It and its hall may not exist yet. */
+/** The layout that a file is imported into. Neither it nor its hall has to exist yet. */
 export interface PlanImportTarget extends Input<'halls', 'create'> {
-  /** The plan whose ids the file's seats get. */
+  /** The plan whose ids are reused for the file's seats. */
   before: HallPlan
 }
 
-/** @throws CommandFailure if the layout is unclear, or somebody's work would be lost */
+/** @throws CommandFailure if the layout is ambiguous, or someone's work would be overwritten */
 export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: string }): Promise<PlanImportTarget> {
   const hall = named(venue.halls.list.state().halls, one => one.hallId, flags.hall)
   const layouts = hall?.layouts ?? []
@@ -53,7 +53,7 @@ function checkUndisturbed({ name, editor }: HallRow, layout: HallLayoutRow | und
     )
 }
 
-/** Saves `plan` as a page would. @returns its version, and whether the venue's level kept it a draft */
+/** Saves `plan` as a page would. @returns its version, and whether it stayed a draft because of the venue's format version */
 export async function store(
   { halls }: PlanTarget,
   { before: _, ...target }: PlanImportTarget,

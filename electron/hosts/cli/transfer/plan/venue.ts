@@ -14,14 +14,14 @@ import { withReplica } from '../with-replica'
 
 export interface PlanTarget {
   halls: HallService
-  /** The words of the venue's books. */
+  /** The catalogue for the venue's bookkeeping language. */
   words: Catalogue
-  /** Until then a plan can only be a draft. */
+  /** Until the venue is set up, a plan can only be a draft. */
   isSetUp: boolean
   planOf(id: PlanVersionId): Promise<HallPlan>
 }
 
-/** Runs `work` with the halls' service, as a till does. @throws CommandFailure in place of a refusal */
+/** Runs `work` with the halls service, as a till does. @throws CommandFailure instead of a refusal */
 export function withVenue<T>(invocation: ClusterAccessOptions, work: (venue: PlanTarget) => Promise<T>): Promise<T> {
   return withReplica(invocation, parts => {
     const { state } = parts.replica

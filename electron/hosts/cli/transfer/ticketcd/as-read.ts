@@ -2,7 +2,7 @@ import type { ImportedShop, ShopEvent } from '../../../../services/imports/file/
 
 const eventsShown = 50
 
-/** The dates of a file beside what they were taken for: those of its events, and of its first and last purchase. */
+/** Lists a file's dates next to how they were interpreted: the event dates, and the first and last purchase dates. */
 export function datesAsRead({ events, sales }: ImportedShop, timeZone: string): string[] {
   const day = new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'long' })
   const time = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'short' })

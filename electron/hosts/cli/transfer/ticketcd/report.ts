@@ -2,7 +2,7 @@ import { counted } from '#shared/languages/en/format'
 import type { ValidatedShop } from '../../../../services/imports/venue/import'
 import { harmless, type Imported } from '../kind'
 
-/** @param end what has become of the file */
+/** @param end the outcome for the file */
 export function reportOf(
   { read, shop, questions: all }: ValidatedShop,
   end: { sentences: string[]; isWritten: boolean; ok: boolean },

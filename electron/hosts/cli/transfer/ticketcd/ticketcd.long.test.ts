@@ -58,7 +58,7 @@ async function exported(): Promise<Data> {
 const withoutPasswords = (data: Data): Data =>
   JSON.parse(JSON.stringify(data, (name, value) => (name === 'password' ? undefined : value)))
 
-/** TickETCD's own query, in cents: for each event of a type, each price times the tickets that are gone. */
+/** TickETCD's own revenue query, in cents: the sum of price times tickets sold, over every event of a type. */
 function revenueIn(data: Data): Record<string, number> {
   const ofEvent = (id: string): number[] =>
     data['ticket:types'].map((type: string) => {
@@ -86,11 +86,11 @@ async function sellTwo({ selling, seller }: TestTerminal) {
 }
 
 const small: Data = ticketcdData({ users: 6, events: 5 })
-/** It takes several transactions for its people, and for its orders. */
+/** Large enough that its people and its orders each need several transactions. */
 const large = ticketcdData({ users: 101, events: 40 })
 const size = Object.keys(small).length
 
-it('row 20: the import of TickETCD’s JSON data has its revenue, and goes out as it came in', async () => {
+it('row 20: importing TickETCD’s JSON data gives the same revenue, and the export matches the input', async () => {
   const { status, said, last } = await imported(small)
   expect(status).toBe(0)
   expect(JSON.stringify(last)).toBe(
@@ -102,7 +102,7 @@ it('row 20: the import of TickETCD’s JSON data has its revenue, and goes out a
   expect(said + JSON.stringify(await allUnder(keys, ''))).not.toContain('secret-')
 })
 
-it('records an export in the audit trail, because it has customers’ data', async () => {
+it('records an export in the audit trail, because it contains customer data', async () => {
   await exported()
   const records = (await allUnder(keys, keyspace.audit.prefix())).map(keyspace.audit.read)
   expect(records).toMatchObject([{ terminalId: 'CLI', action: 'customer-exported' }])
@@ -132,14 +132,14 @@ it('row 17: TickETCD’s four sample queries are saved: purchases, revenue, buyi
   expect(new Set(toBuy.map((row: Data) => row.event))).toEqual(new Set(['Show 1', 'Show 3']))
 })
 
-it('people are customers from the day of the import, so that their names do not go by themselves at once', async () => {
+it('imported customers are dated from the import, so that their names are not automatically erased straight away', async () => {
   const before = new Date().toISOString()
   await imported(small)
   const people = (await allUnder(keys, 'user:')).map(keyspace.user.read)
   expect(people.filter(({ createdAt = '' }) => createdAt >= before)).toHaveLength(6)
 })
 
-it('a trial needs no cluster, and writes nothing', async () => {
+it('an import preview needs no cluster, and writes nothing', async () => {
   const path = join(folder, 'in.json')
   await writeFile(path, JSON.stringify(small))
   const flags = ['--as', 'ticketcd', '--trial', '--json', '--data-dir', join(folder, 'data')]
@@ -151,7 +151,7 @@ it('a trial needs no cluster, and writes nothing', async () => {
   expect(await readdir(folder)).toEqual(['in.json'])
 })
 
-it('the rest comes in only when asked, and still has the revenue that TickETCD counts', async () => {
+it('the remaining data is imported only on request, and the revenue still matches TickETCD’s', async () => {
   const { 'user:fan1': _, 'favourite:fan1': __, ...data } = small
   const refused = await imported(data)
   expect(refused).toMatchObject({ status: 1, last: { written: 0, rejected: 4, ok: false } })
@@ -165,7 +165,7 @@ it('the rest comes in only when asked, and still has the revenue that TickETCD c
   expect(await revenue()).toEqual(revenueIn(small))
 })
 
-it('imported money is in no cash, no shift and no tax, and a date in the future is not today', async () => {
+it('imported money is excluded from cash, shifts and tax, and a future date does not count as today', async () => {
   const key = `purchase:fan0:${oldEventId(0)}`
   const data = { ...small, [key]: [{ ...small[key][0], date: '01-01-2099, 10:00:00' }] }
   await imported(data)
@@ -178,7 +178,7 @@ it('imported money is in no cash, no shift and no tax, and a date in the future 
   expect((await exported())[key]).toEqual(data[key])
 })
 
-it('an imported admin is a customer who signs in by address, and the venue still gets its first admin', async () => {
+it('an imported admin becomes a customer who signs in by email, and the venue can still create its first admin', async () => {
   await imported(large)
   await using own = await till()
   const hashOf = async (username: string) =>
@@ -203,7 +203,7 @@ it('an imported admin is a customer who signs in by address, and the venue still
   expect((await users.signIn('fan0', 'a new password')).user.role).toBe('admin')
 })
 
-it('a second import doubles nothing, adds what is new, and names what it cannot add', async () => {
+it('a second import creates no duplicates, adds new records, and lists those it cannot add', async () => {
   await imported(small)
   const own = await exported()
   const before = await allUnder(keys, '')
@@ -226,7 +226,7 @@ it('a second import doubles nothing, adds what is new, and names what it cannot 
   expect([(await allUnder(keys, 'user:')).length, (await allUnder(keys, 'order:')).length]).toEqual([9, 12])
 })
 
-it('a purchase that no transaction can carry becomes several orders', async () => {
+it('a purchase too large for one transaction is split into several orders', async () => {
   const { 'user:fan0': fan, [`event:${oldEventId(0)}`]: event } = small
   await imported({
     'user:Zoë:1': fan,
@@ -239,7 +239,7 @@ it('a purchase that no transaction can carry becomes several orders', async () =
   )
 })
 
-/** Ends a command after this many of its transactions. */
+/** Aborts a command after this many transactions. */
 function after(transactions: number): AbortController {
   const stop = new AbortController()
   let left = transactions
@@ -247,13 +247,13 @@ function after(transactions: number): AbortController {
   return stop
 }
 
-/** The keys that taking back should have removed. */
+/** The keys that the undo should have removed. */
 const leftOver = async () =>
   (await allUnder(keys, '')).filter(
     ({ key }) => !/^(config|venue|import|step):|^(audit|ledger):CLI/.test(key),
   )
 
-/** Stops and repeats a command until it is done. @returns how often it was stopped */
+/** Repeatedly interrupts and reruns a command until it completes. @returns the number of interruptions */
 async function inPieces(flags: string[], transactions: number): Promise<number> {
   for (let stops = 0; ; stops++) {
     const { status, said } = await imported(large, flags, after(transactions + stops))
@@ -263,7 +263,7 @@ async function inPieces(flags: string[], transactions: number): Promise<number> 
   }
 }
 
-it('an import and its taking back can stop anywhere, and the same command goes on', async () => {
+it('an import or its undo can be interrupted at any point, and the same command resumes it', async () => {
   expect(await inPieces([], 2)).toBeGreaterThan(2)
   expect(await exported()).toEqual(withoutPasswords(large))
   await imported(large, ['--take-back'], after(5))
@@ -299,7 +299,7 @@ async function killedImport(): Promise<void> {
   await expectCleanAudit()
 }
 
-it('an import that is killed in a transaction has nothing on sale, and the same command completes it', async () => {
+it('an import killed mid-transaction puts nothing on sale, and the same command completes it', async () => {
   await killedImport()
   const events = (await allUnder(keys, 'event:')).map(keyspace.event.read)
   expect(new Set(events.map(({ status }) => status))).toEqual(new Set(['draft']))
@@ -307,13 +307,13 @@ it('an import that is killed in a transaction has nothing on sale, and the same 
   expect(await exported()).toEqual(withoutPasswords(large))
 })
 
-it('an import that is killed in a transaction can be taken back', async () => {
+it('an import killed mid-transaction can be undone', async () => {
   await killedImport()
   expect((await run(['import', 'TCD1', '--as', 'ticketcd', '--take-back'])).status).toBe(0)
   expect(await leftOver()).toEqual([])
 })
 
-it('an import stays once a ticket of it was sold, and the sentence names the order', async () => {
+it('an import cannot be undone once one of its tickets is sold, and the message names the order', async () => {
   await imported(small)
   await using own = await till()
   const { number } = await sellTwo(own)

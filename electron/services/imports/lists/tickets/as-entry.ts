@@ -4,15 +4,16 @@ import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { isStillThere, type TicketMatch, wasRefunded } from './matching'
 
 /**
- * What the venue has of a row, for the trial: those of these tickets that are for the first one's performance.
- * @param wasPaid as their order was before this file
+ * The venue's existing data for a row, for the preview. Includes only the tickets for the same performance as the first
+ * one.
+ * @param wasPaid whether their order was paid before this import
  */
 export function asEntry(
   all: readonly [TicketMatch, ...TicketMatch[]],
   wasPaid: boolean,
   name: string | undefined,
 ): ImportEntry<'tickets'> {
-  // Of a party that has lost some tickets here, the venue still has the others.
+  // If some of a party's tickets have been removed here, show the remaining ones.
   const left = all.filter(match => isStillThere(match) && !match.old.isCancelled)
   const [first = all[0], ...more] = left.length > 0 ? left : all
   const { order, old } = first

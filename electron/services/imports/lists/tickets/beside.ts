@@ -21,7 +21,7 @@ import {
 import { shortHash } from './order'
 import { readImported } from './orders'
 
-/* The small records that an import of tickets writes beside its orders. */
+/* The small records that a ticket import writes alongside its orders. */
 
 function saved<Value extends ImportableRecord>(
   kind: { encode(value: Value): string },
@@ -37,10 +37,7 @@ type StoredPackage = ReturnType<typeof keyspace.package.read>
 /** A season is shorter than this, so a package of the same name on later dates is the next season's. */
 const seasonMs = 330 * 86_400_000
 
-/**
- * The packages that subscribers have. One that the venue lacks is made, without prices and not on sale, so that it can be
- * renewed.
- */
+/** The subscribers' packages. A missing package is created, without prices and not on sale, so that it can be renewed. */
 export async function openPackages({ parts: { connection, replica }, importId }: ListImportContext) {
   const kind = keyspace.package
   const records = await readAll(connection, kind)
@@ -72,7 +69,7 @@ export async function openPackages({ parts: { connection, replica }, importId }:
           value.eventIds.length < packageLimits.listed &&
           value.eventIds.every(eventId => Math.abs(Date.parse(startOf(eventId)) - Date.parse(start)) < seasonMs),
       )
-      // A package has at least two dates, so it is written with its second.
+      // A package needs at least two dates, so it is only written once it has a second.
       if (held) {
         const value =
           changed(held.value, { eventIds: [...held.value.eventIds, eventId] }, importId) ?? held.value
@@ -101,21 +98,21 @@ export async function openPackages({ parts: { connection, replica }, importId }:
 
 type StoredAgencyList = ReturnType<typeof keyspace.agencyList.read>
 
-/** Whose lists have come, and which were final. */
+/** Tracks which agencies' lists have been imported, and which were final. */
 export async function openLists({ parts: { connection }, importId }: ListImportContext) {
   const kind = keyspace.agencyList
   let orders: ReturnType<typeof readImported> | undefined
   const records = await readAll(connection, kind)
-  /** A list is not in while one of its guests has no place. */
+  /** A list is incomplete while any of its customers has no place. */
   const refusedRows = new Map<string, Set<string>>()
   const began = new Map(
     (await allUnder(connection, keyspace.listImport.prefix('tickets')))
       .map(kv => keyspace.listImport.read(kv))
       .map(record => [record.importId, record.at]),
   )
-  /** The lists that lose tickets when this import is taken back. */
+  /** The lists that lose tickets when this import is undone. */
   const shortened = new Set<string>()
-  /** A list that became final after this import may have had its tickets too. */
+  /** A list that became final after this import may also have included this import's tickets. */
   const isOutdated = ({ key, value }: ExistingRecord<StoredAgencyList>) =>
     shortened.has(key) &&
     value.isFinal &&
@@ -138,7 +135,7 @@ export async function openLists({ parts: { connection }, importId }: ListImportC
           elsewhere?.agency === agency &&
           elsewhere.tickets.some(ticket => ticket.eventId === eventId && !ticket.isCancelled),
       )
-      // While the agency has tickets, its final list is awaited.
+      // While the agency still has tickets, its final list remains outstanding.
       const kept = value ?? (hasTickets && { ...held.value, isFinal: false, brought: undefined })
       shortened.delete(held.key)
       return kept ? saved(kind, held, kept)() : { held, ops: [remove(held.key)] }

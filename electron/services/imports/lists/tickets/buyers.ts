@@ -12,19 +12,19 @@ import type { KnownOrder } from './orders'
 
 type BuyerSaleEntry = ImportEntry<'tickets'>
 
-/** An order may still have the name that its buyer had then. */
+/** An order may still carry the name that its buyer had at the time. */
 const isSamePerson = (had: User, { name, oldId, email }: ImportEntry<'customers'>) =>
   personKey(had.name) === personKey(name) ||
   (oldId && oldId === had.brought?.oldId) ||
   (email && email.toLowerCase() === had.email?.toLowerCase())
 
-/** Whether a customer has a like name, or had one before a later list. */
+/** Whether a customer has a similar name, or had one before a later import. */
 function hadName(had: User, said: ImportEntry<'customers'>): boolean {
   const earlier = unchangedFrom(had)
   return isAlike(said, had) || (earlier !== undefined && hadName(earlier, said))
 }
 
-/** The customers that the rows of a list of tickets name. They are read only if a row names one. */
+/** The customers named in a ticket list. They are loaded only if a row names one. */
 export function openBuyers(occasion: ListImportContext) {
   const customers = once(() => customerShelf(occasion, { fillsOnly: true }))
   const people = once(
@@ -32,7 +32,7 @@ export function openBuyers(occasion: ListImportContext) {
   )
   let last: { key: string; username: string | undefined; fate: ImportOutcome | undefined } | undefined
 
-  /** Finds or makes the buyer of a row's order. @returns the username */
+  /** Finds or creates the buyer of a row's order. @returns the username */
   async function buyerOf({ order }: BuyerSaleEntry, turn: ImportBatch): Promise<string | undefined> {
     if (last?.key !== order.key) {
       const taken = order.buyer && (await (await customers()).take(order.buyer, turn))
@@ -45,14 +45,15 @@ export function openBuyers(occasion: ListImportContext) {
   return {
     customers,
     buyerOf,
-    /** For a row whose buyer is new, although somebody has their number, their address or their name. */
+    /** A warning for a row whose buyer is new, but shares a number, address or name with an existing customer. */
     doubtOf: ({ order }: BuyerSaleEntry) =>
       last?.key === order.key && ['same-number', 'same-address', 'namesake'].includes(last.fate ?? '')
         ? last.fate
         : undefined,
     /**
-     * Leaves out the orders of other people, unless the row has one of their tickets. Two lists may use one order number
-     * for two names with different barcodes. Without a number, another telephone number shows another person.
+     * Excludes other people's orders, unless the row has one of their tickets. Two lists may use the same order number
+     * for different names with different barcodes. Without an order number, a different phone number indicates a
+     * different person.
      */
     async withoutStrangers(
       orders: readonly KnownOrder[],
@@ -77,7 +78,7 @@ export function openBuyers(occasion: ListImportContext) {
       const isOther = number ? hasOtherName : hasOtherPhone
       return orders.filter(order => !isOther(order) || (!order.buyerPhone && order.elsewhere.tickets.some(isNamed)))
     },
-    /** Of the orders that have a row's seats, those whose buyer it names with a corrected name or address. */
+    /** Among the orders that have a row's seats, those whose buyer appears in the row with a corrected name or address. */
     async correctedAmong(
       orders: readonly KnownOrder[],
       { order: { number, buyer, isWhole }, agency }: BuyerSaleEntry,
@@ -105,14 +106,14 @@ export function openBuyers(occasion: ListImportContext) {
     buyerNameOf: async (order: KnownOrder) =>
       order.buyerName ?? (order.buyer && (await people()).get(order.buyer)?.name),
     /**
-     * Gives an order that only files have made to the buyer whom this row names, or gives its buyer what was empty.
-     * @returns whether either has changed
+     * Reassigns a purely imported order to the buyer named in this row, or fills in its buyer's missing details.
+     * @returns whether the order or the buyer changed
      */
     async passOn(order: KnownOrder, entry: BuyerSaleEntry, turn: ImportBatch): Promise<boolean> {
       const { buyer } = entry.order
       if (!buyer || !order.isOpen) return false
       const had = order.buyer ? (await people()).get(order.buyer) : undefined
-      // Another name at the same email address may be another buyer.
+      // A different name with the same email address may be a different buyer.
       if (had && isSamePerson(had, hadName(had, buyer) ? buyer : { ...buyer, email: undefined })) {
         const taken = (await customers()).takeAs(had.username, buyer)
         await turn.writeFirst(taken)

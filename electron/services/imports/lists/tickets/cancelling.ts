@@ -11,7 +11,10 @@ type Matches = readonly (TicketMatch | undefined)[]
 
 const dayMs = 86_400_000
 
-/** A row with a minus, with as many tickets as its sum pays for in these orders. Those that it has cancelled before count too. */
+/**
+ * Derives a negative row's ticket count from its amount and the tickets in these orders, including any that the row has
+ * already cancelled.
+ */
 export function withRefundCounted(entry: CancellationEntry, eventId: string, meant: readonly KnownOrder[]): CancellationEntry {
   if (!entry.isUncounted) return entry
   const sold = meant
@@ -22,9 +25,9 @@ export function withRefundCounted(entry: CancellationEntry, eventId: string, mea
   return { ...entry, tickets: countedBySum(entry, sold) }
 }
 
-/** Decides a cancelled row. */
+/** Decides the fate of a cancelled row. */
 export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders: ImportedOrders, now: () => number) {
-  /** Cancels the tickets of a row with a minus, as the reader does where their sale is in the same file. */
+  /** Cancels the tickets of a negative row, as the file reader does when the sale is in the same file. */
   async function refund(entry: CancellationEntry, matches: Matches): Promise<SeatingVerdict> {
     const valid = matches.flatMap(match => (match && !match.old.isCancelled ? match : []))
     const [gone, { order, old: first } = {}] = [valid.map(({ old }) => old), valid[0]]
@@ -46,7 +49,7 @@ export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders
     matches: Matches,
     turn: ImportBatch,
   ): Promise<SeatingVerdict> {
-    // A door must know a cancelled barcode, so that it can turn it away.
+    // A door needs a record of a cancelled barcode in order to reject it.
     const isAhead = Date.parse(event.start) > now() - dayMs
     const unknown = entry.tickets.filter(
       ({ code, partyCode = code }, n) => isAhead && partyCode && !matches[n] && !orders.withCode(partyCode),

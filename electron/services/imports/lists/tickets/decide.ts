@@ -16,11 +16,11 @@ import { withPrices } from './venue-prices'
 
 type SaleToDecide = ImportEntry<'tickets'>
 
-/** What the trial shows beside a row. */
+/** The details that the preview shows next to a row. */
 interface SalePreview {
-  /** What the venue had of it. */
+  /** The venue's existing data for the row. */
   here?: SaleToDecide | undefined
-  /** The prices that the venue has given its tickets, if they are others. */
+  /** The prices that the venue assigned to the row's tickets, if they differ from the file's. */
   prices?: number[]
 }
 
@@ -29,7 +29,7 @@ const hasRowsInOtherState = ({ order, state }: SaleToDecide, { part }: ImportBat
     other => other.order.key === order.key && other.state !== state && other.state !== 'cancelled',
   )
 
-/** Finds out what a row comes to, and changes its order's draft accordingly. */
+/** Determines a row's outcome, and updates its order's draft accordingly. */
 export async function decide(desk: TicketImportContext, rows: OrderRowsSummary, given: SaleToDecide, turn: ImportBatch): Promise<SeatingVerdict & SalePreview> {
   const shown: SalePreview = {}
   const verdict = await verdictOn(desk, rows, given, turn, shown)
@@ -83,7 +83,7 @@ async function verdictOn(desk: TicketImportContext, rows: OrderRowsSummary, give
   const settled = fateWithoutChange(entry, { matches, isOther, differs, isAmended })
   const wasAmended = known.some(({ old }) => drafts.asBefore(old) !== old)
   if (settled) return { fate: settled === 'same' && wasAmended ? 'changed' : settled }
-  // The file may have moved a ticket that the venue has changed since. A further one would double it.
+  // The file may have moved a ticket that the venue has since changed. Adding another ticket would duplicate it.
   const isChangedHere = (match: TicketMatch) =>
     !match.order.isOpen &&
     (match.old.eventId === eventId || (known.length === 0 && desk.isLeftByFile(match, entry, turn)))
@@ -92,14 +92,14 @@ async function verdictOn(desk: TicketImportContext, rows: OrderRowsSummary, give
   if (event.status === 'cancelled') return refusal('called-off')
   if (event.currency !== entry.currency) return refusal('currency')
   const { displacedBy, isLeft, moving } = movesOf(entry, eventId, matches, matched)
-  // Where only some rows of an order are paid, those go to an order of their own.
+  // If only some of an order's rows are paid, those go into a separate order.
   const parted = known.filter(match => match.order.isPaid !== isPaid && hasRowsInOtherState(entry, turn))
   const unpaid = isPaid ? [] : known.filter(({ order }) => order.isPaid !== repaid.has(order))
   const withTheirOrders = unpaid
     .filter(match => !parted.includes(match))
     .flatMap(({ order }) => order.elsewhere.tickets.map(old => ({ order, old })))
   if (await drafts.hasComeIn([...moving, ...parted, ...withTheirOrders])) {
-    // The row may have meant other tickets of its party, so the trial shows them all.
+    // The row may refer to other tickets in its party, so the preview shows them all.
     const party = unmatched(meant).filter(
       ({ old }) => old.partyCode && known.some(match => match.old.code === old.partyCode),
     )
@@ -137,7 +137,7 @@ async function performanceOf({ replica, events }: TicketImportContext, { perform
   return taken.held?.value
 }
 
-/** The orders that a row speaks of: by its number, its buyer or its barcodes, or else by its seats. */
+/** The orders that a row refers to, matched by number, buyer or barcodes, or failing that by seats. */
 async function ordersMeant(
   { orders, places, buyers, clock, timeZone }: TicketImportContext,
   entry: SaleToDecide,
@@ -148,7 +148,7 @@ async function ordersMeant(
     const holder = areaId && slot !== undefined && places.holderOf({ eventId, areaId, slot }, undefined)
     return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
   })
-  // In a file that only adds, places that were sold on another day are further ones.
+  // In an additive file, places sold on a different day are additional tickets.
   if (entry.order.onlyAdds && entry.state === 'paid' && entry.tickets.every(ticket => ticket.slot === undefined))
     return named.filter(
       order => !order.isPaid || order.elsewhere.isUndated || isOfItsDay(order, entry, clock.now(), timeZone),
@@ -156,7 +156,7 @@ async function ordersMeant(
   return [...new Set([...named, ...(await buyers.correctedAmong(seated, entry))])]
 }
 
-/** Whether a row that is new to the venue has to do with a booking or a code that the venue has. */
+/** Checks whether a new row is related to an existing booking or code. */
 async function doubtOfNew(
   desk: TicketImportContext,
   rows: OrderRowsSummary,
@@ -175,7 +175,7 @@ async function doubtOfNew(
   const here = await entryOf(twin, ...itsParty)
   if (!entry.order.hasAllDates) return { fate: 'may-have-moved', here }
   await places.load(twin.old.eventId)
-  // Its deposit is in the new row.
+  // The old booking's deposit is included in the new row.
   await drafts.cancel([twin, ...itsParty], { ...entry, order: { ...entry.order, paidMinor: 0 } }, true)
   return { fate: 'replaces', here }
 }

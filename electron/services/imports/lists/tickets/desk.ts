@@ -21,7 +21,10 @@ import { createSeating } from './seating'
 import { createTwinFinder } from './twins'
 import { zerosOf } from './zeros'
 
-/** What the steps of one import of tickets share: the venue's records, the drafts, and what earlier rows have meant. */
+/**
+ * The state shared by the steps of one ticket import: the venue's records, the drafts, and the tickets matched by earlier
+ * rows.
+ */
 export type TicketImportContext = Awaited<ReturnType<typeof openDesk>>
 
 export async function openDesk(occasion: ListImportContext) {
@@ -37,7 +40,7 @@ export async function openDesk(occasion: ListImportContext) {
   const { matched } = meant
   const withZeros = zerosOf(orders.records)
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf: buyers.buyerOf, entered })
-  /** The orders that this file has made paid or unpaid. That changes all their rows. */
+  /** The orders that this file has marked as paid or unpaid. That changes all their rows. */
   const repaid = new WeakSet<KnownOrder>()
   return {
     ...meant,
@@ -60,11 +63,11 @@ export async function openDesk(occasion: ListImportContext) {
     twinOf: createTwinFinder(parts, orders, matched),
     cancelRow: createCancelling(drafts, orders, () => clock.now()),
     repaid,
-    /** What each refused row has meant, by the row's text. */
+    /** The tickets matched by each refused row, keyed by the row's text. */
     meantByRefused: new Map<string, OldTicket[]>(),
-    /** The file has these orders, even if their tickets are not found in it. */
+    /** Orders that appear in the file, even if their tickets were not matched. */
     withRefused: new WeakSet<KnownOrder>(),
-    /** These tickets of the venue, as a row that the trial can show. */
+    /** Converts existing tickets into a row that the preview can show. */
     entryOf: async (first: TicketMatch, ...more: TicketMatch[]) =>
       asEntry(
         [first, ...more],

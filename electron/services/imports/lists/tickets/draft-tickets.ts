@@ -8,14 +8,14 @@ import type { movesOf } from './moves'
 import type { OrderRowsSummary } from './rows'
 import type { SeatingVerdict } from './seating'
 
-/** A row whose tickets all have places. Each list has one item for each ticket, except `parted`. */
+/** A row whose tickets all have places. Every list except `parted` has one item per ticket. */
 interface SeatedSaleEntry {
   entry: ImportEntry<'tickets'>
   event: Event
   matches: (TicketMatch | undefined)[]
   differs: boolean[]
   seated: Exclude<Awaited<ReturnType<TicketImportContext['seat']>>, SeatingVerdict>
-  /** The tickets that go to an order of their own, because only they are paid, or unpaid. */
+  /** The tickets that move to a separate order, because their paid status differs from the rest. */
   parted: TicketMatch[]
   displacedBy: ReturnType<typeof movesOf>['displacedBy']
 }

@@ -20,11 +20,14 @@ import type { SeatingVerdict } from './seating'
 type DraftSaleEntry = ImportEntry<'tickets'>
 type PerformanceRef = { eventId: string; start: string }
 
-/** One transaction compares the claims of so many tickets. A larger order becomes several. */
+/** One transaction can compare the claims of this many tickets. A larger order is split. */
 const ticketsInOrder = 40
 const dayMs = 86_400_000
 
-/** Taking back may give standing tickets other places. So an order remembers its lines whenever it remembers its tickets. */
+/**
+ * Undoing an import may give standing tickets different places, so an order saves its previous lines whenever it saves
+ * its previous tickets.
+ */
 function withPlacesRemembered(had: HeldOrder['value'], next: HeldOrder['value']): HeldOrder['value'] {
   const { brought } = next
   return brought?.before?.elsewhere && next !== had
@@ -35,13 +38,13 @@ function withPlacesRemembered(had: HeldOrder['value'], next: HeldOrder['value'])
 interface DraftDependencies {
   orders: ImportedOrders
   places: ImportPlaces
-  /** The tickets that a row has meant. */
+  /** The tickets that a row has matched. */
   matched: WeakSet<OldTicket>
   buyerOf(entry: DraftSaleEntry, turn: ImportBatch): Promise<string | undefined>
   entered(): ReturnType<typeof enteredTickets>
 }
 
-/** The orders that the rows of one order of a file change, until the last of those rows writes them. */
+/** Drafts of the orders changed by the rows of one order in the file. They are written after the last of those rows. */
 export function createDrafts(
   { parts, importId }: ListImportContext,
   { orders, places, matched, buyerOf, entered }: DraftDependencies,
@@ -67,7 +70,7 @@ export function createDrafts(
       order.buyer === username &&
       isOfItsDay(order, entry, clock.now(), timeZone) &&
       order.elsewhere.tickets.length < ticketsInOrder
-    // Without a date, what the earlier system sold must count on no day that the venue has sold on since.
+    // An undated sale from the previous system must not be reported on a day when the venue has made its own sales.
     const undatedMs = agency ? clock.now() : Math.min(Date.parse(start), clock.now() - dayMs)
     const at = soldAt(entry, clock.now()) ?? new Date(undatedMs).toISOString()
     return (
@@ -103,7 +106,7 @@ export function createDrafts(
     drafts.add(orders.list(order))
   }
 
-  /** A door knows a ticket by its place, so a file must neither move nor cancel one that it has let in. */
+  /** A door identifies a ticket by its place, so an import must not move or cancel an admitted ticket. */
   async function hasComeIn(matches: readonly TicketMatch[]): Promise<boolean> {
     const all = matches.length > 0 ? await entered() : undefined
     return matches.some(
@@ -111,7 +114,7 @@ export function createDrafts(
     )
   }
 
-  /** @param isLeftOut no row cancels them: the rows of their order lack them */
+  /** @param isLeftOut whether the tickets are merely missing from their order's rows, rather than cancelled by a row */
   async function cancel(
     matches: readonly (TicketMatch | undefined)[],
     entry: DraftSaleEntry,
@@ -143,7 +146,10 @@ export function createDrafts(
     return { fate: valid.length === 0 ? fateOfGone(known) : isPart ? 'came-in-part' : 'changed' }
   }
 
-  /** Gives a reservation the deposit that the file says. Without a number, it is that of `buyer`. @returns whether it had another */
+  /**
+   * Sets a reservation's deposit from the file. Without an order number, uses the reservation of `buyer`. @returns
+   * whether the deposit changed
+   */
   async function setDeposit(entry: DraftSaleEntry, buyer: string | undefined): Promise<boolean> {
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order
@@ -167,7 +173,7 @@ export function createDrafts(
       clock.now(),
     )
     const before = had?.value
-    // An order whose rows fill two parts of its first file has not been changed.
+    // An order whose rows span two batches of its first import is not treated as changed.
     const isFirst = before?.brought?.importId === importId && !before.brought.before
     const next = before && !isFirst ? withChangeNoted(before, order, began) : order
     const value = before
@@ -197,22 +203,22 @@ export function createDrafts(
     hasComeIn,
     cancel,
     setDeposit,
-    /** Changes a ticket beside those that a row means. A later row may still mean it. */
+    /** Changes a ticket other than those that the row matched. A later row may still match it. */
     amendTicket(order: KnownOrder, ticket: OldTicket, fields: Partial<OldTicket>): void {
       const next = { ...ticket, ...fields }
       replace(order, ticket, next)
       if (!matched.has(ticket)) matched.delete(next)
       unamended.set(next, unamended.get(ticket) ?? ticket)
     },
-    /** A ticket as it was before such changes. */
+    /** A ticket as it was before any `amendTicket` changes. */
     asBefore: (ticket: OldTicket): OldTicket => unamended.get(ticket) ?? ticket,
-    /** Takes a ticket out of its order, for another that gets it. */
+    /** Removes a ticket from its order, so that it can move to another. */
     remove({ order, old }: TicketMatch): void {
       order.elsewhere.tickets.splice(order.elsewhere.tickets.indexOf(old), 1)
       drafts.add(order)
     },
     touch: (order: KnownOrder): void => void drafts.add(order),
-    /** @returns the write of each order that has changed since the last call */
+    /** @returns a write for each order that has changed since the last call */
     finish() {
       const writes = [...drafts].map(draft => () => write(draft))
       drafts.clear()

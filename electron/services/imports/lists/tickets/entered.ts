@@ -10,10 +10,13 @@ import { keyspace } from '../../../../data/keyspace'
 import type { ReplicaState } from '../../../../data/replica'
 import { dayAt } from '../../../../terminal/venue-day'
 
-/** How `enteredTickets` names a ticket. */
+/** The key that `enteredTickets` uses for a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
 
-/** By order, the performance and the place of each ticket that has come in. @param isAnyScan also of those whose scan an usher has taken back */
+/**
+ * The performance and place of each admitted ticket, by order. @param isAnyScan also include tickets whose scan an usher
+ * has undone
+ */
 export async function enteredTickets(
   connection: Connection,
   { isAnyScan = false } = {},
@@ -34,8 +37,8 @@ export async function enteredTickets(
 }
 
 /**
- * Lets in the tickets that the old system has scanned, so that doors and reports count them like any other.
- * @param entered those of the order that have come in already
+ * Marks tickets scanned by the old system as admitted, so that doors and reports count them like any other.
+ * @param entered the order's tickets that have already been admitted
  */
 export function oldScans(state: ReplicaState, order: Order, entered: readonly string[], at: string) {
   const keys = order.lines
@@ -64,8 +67,9 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
 }
 
 /**
- * Whether an earlier state of an order has these tickets as they came in: paid, with their barcodes and their old scans.
- * @param earlier undefined if the order would go
+ * Whether an earlier state of an order has these tickets as they were when admitted: paid, with their barcodes and old
+ * scans.
+ * @param earlier undefined if the order would be removed
  */
 export function keepsEntries(order: Order, earlier: Order | undefined, entered: readonly string[]): boolean {
   return entered.every(ticket => {

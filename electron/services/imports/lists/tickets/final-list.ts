@@ -3,9 +3,12 @@ import { type ImportOutcome, writtenOf } from '#shared/imports/fates'
 import type { ImportBatch } from '../shelf'
 import type { openLists } from './beside'
 
-/** Notes each row of an agency in its list. A final list is news even if its tickets are not, so one of its rows gets the fate `final`. */
+/**
+ * Records each of an agency's rows in its list. A list becoming final is a change even if no ticket changes, so one of
+ * its rows gets the fate `final`.
+ */
 export function listNoter(lists: () => ReturnType<typeof openLists>) {
-  /** A list has become final, and no row counts as written yet. */
+  /** A list has become final, and no row has been reported as written yet. */
   let isUntold = false
   return async (entry: ImportEntry<'tickets'>, fate: ImportOutcome, turn: ImportBatch): Promise<ImportOutcome> => {
     if (!entry.agency || typeof entry.performance !== 'string') return fate

@@ -16,16 +16,19 @@ function seatOf({ lines }: Order, ticket: OldTicket) {
   return { areaName, placeLabel, eventName, eventStart }
 }
 
-/** A new state of an imported order, with what a file has changed in its history. A ticket keeps its position in the order. */
+/**
+ * A new state of an imported order, with the file's changes added to its history. Each ticket keeps its position in the
+ * order.
+ */
 export function withChangeNoted(before: Order, after: Order, at: string): Order {
   const { elsewhere } = after
   const pairs = (elsewhere?.tickets ?? []).flatMap((now, n) =>
     now.isCancelled ? [] : { now, had: before.elsewhere?.tickets[n] },
   )
-  // A ticket that is valid again leaves the history as if it had never been cancelled.
+  // A reinstated ticket appears in the history as if it had never been cancelled.
   const added = pairs.filter(({ had }) => !had || (had.isCancelled && !had.cancelled))
   const kept = pairs.flatMap(({ now, had }) => (had && !had.isCancelled ? { now, had } : []))
-  // Tickets that only trade the order's own seats have not moved.
+  // Tickets that only swap seats within the order have not moved.
   const gained = kept.flatMap(({ now }) => (before.lines.some(line => isSamePlace(line, now)) ? [] : now))
   const left = kept.flatMap(({ had }) => (kept.some(({ now }) => isSamePlace(had, now)) ? [] : had))
   const flags = {

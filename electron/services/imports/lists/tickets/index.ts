@@ -27,18 +27,21 @@ const showsHere: readonly ImportOutcome[] = [
   'came-in',
 ]
 
-/** Tickets that were sold elsewhere. The rows of an order change a draft of it, and the last of them writes it. */
+/** Imports tickets that were sold elsewhere. An order's rows update a draft, which is written after the last row. */
 export async function ticketShelf(occasion: ListImportContext): Promise<ListImporter<SaleToImport, Order & ImportableRecord>> {
   const { parts } = occasion
   const desk = await openDesk(occasion)
   const { orders, places, drafts, lists } = desk
   const noteInList = listNoter(lists)
   let rows = noRows()
-  /** The seller of whom this file should have all tickets: it is an agency's final list, or a later file of the earlier system. */
+  /**
+   * Set if this file should contain all of one seller's tickets, because it is an agency's final list or a later file
+   * from the previous system.
+   */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
   return {
-    // Taking back removes orders first, because an order that it restores may need one of their seats.
+    // An undo removes orders first, because an order that it restores may need one of their seats.
     records: orders.records.toSorted(
       (a, b) => Number(Boolean(a.value.brought?.before)) - Number(Boolean(b.value.brought?.before)),
     ),

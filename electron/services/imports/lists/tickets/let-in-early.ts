@@ -24,7 +24,10 @@ import type { ListImportDependencies } from '../shelf'
 const { entry } = keyspace
 const dayMs = 86_400_000
 
-/** A party with one barcode came in on it one by one. Each guest gets one of the entries `keys`, as far as they go. */
+/**
+ * A party with a single barcode was admitted on it one person at a time. Each person gets one of the entries in `keys`,
+ * until they run out.
+ */
 function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<string, Passage[]> {
   const shared = new Map<string, Passage[]>()
   for (const { despite: _, ...passage } of passages) {
@@ -35,10 +38,13 @@ function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<s
   return shared
 }
 
-/** A door may have let a barcode in anyway before a list brought it as paid. The returned function moves that entry to the order's ticket. */
+/**
+ * A door may have admitted a barcode by override before it was imported as paid. The returned function moves that entry
+ * to the order's ticket.
+ */
 export function earlyEntries({ connection, replica, clock }: ListImportDependencies) {
   const isNear = (start: string) => Math.abs(Date.parse(start) - clock.now()) <= 2 * dayMs
-  /** By day and code. A door for all performances records them under any one. */
+  /** Keyed by day and code. A door that serves all performances may record the entry under any of them. */
   const strays = once(async () => {
     const found = new Map<string, KeyValue>()
     for (const { eventId, start } of [...replica.state.inventories.values()].flatMap(
@@ -52,7 +58,7 @@ export function earlyEntries({ connection, replica, clock }: ListImportDependenc
     return found
   })
 
-  /** The entry of a ticket that was let in while it was cancelled or unpaid. */
+  /** The entry of a ticket that was admitted while it was cancelled or unpaid. */
   async function overruled(before: Order | undefined, old: OldTicket, day: string) {
     const had = before?.elsewhere?.tickets.find(
       ticket => ticket.eventId === old.eventId && (old.code ? ticket.code === old.code : isSamePlace(ticket, old)),

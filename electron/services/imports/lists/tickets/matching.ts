@@ -15,13 +15,13 @@ export interface TicketMatch {
 }
 
 /**
- * The ticket of these orders that a file means: the one with its barcode, or else the one on its seat. Tickets without
- * either are counted.
- * @param isWhole the file has the whole order, so a barcode may have moved from another performance
- * @param isMatched an earlier row meant it
- * @param isListed this barcode still holds: a row of the file has it, or the file only adds
- * @param isForOtherRow the ticket has another price's name, and another row of the order has that
- * @param number the order's in the file. The venue's own export has the one that it has here
+ * Finds the ticket in these orders that a file refers to: by barcode, or failing that by seat. Tickets with neither are
+ * matched by count.
+ * @param isWhole whether the file has the whole order, so that a barcode may have moved from another performance
+ * @param isMatched whether an earlier row matched the ticket
+ * @param isListed whether a barcode is still valid, because a row has it or the file is additive
+ * @param isForOtherRow whether the ticket has a different price name, which another row of the order uses
+ * @param number the order number in the file. The venue's own export uses the local order number
  */
 export function matchOf(
   orders: readonly KnownOrder[],
@@ -51,8 +51,8 @@ export function matchOf(
   )
   const isUsed = ({ cancelled }: OldTicket) =>
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
-  // A cancelled row means a ticket that is cancelled already, if a row did that; then one at its price; then one that the
-  // venue has refunded; then one without a barcode. A valid row means a refunded one last.
+  // A cancelled row prefers a ticket already cancelled by a row, then one at the same price, then one that the venue has
+  // refunded, then one without a barcode. A valid row matches a refunded ticket last.
   const rankOf = ({ order, old }: TicketMatch) =>
     (isWhole && !reversal && old.cancelled?.wasLeftOut
       ? 16
@@ -65,19 +65,19 @@ export function matchOf(
     .filter(({ old }) => old.eventId === eventId && !isUsed(old))
     .filter(({ old }) => !(isCounted && isForOtherRow(old)))
     .sort((a, b) => rankOf(a) - rankOf(b))
-  /** A party's one barcode does not say which of its tickets is cancelled. */
+  /** A party's shared barcode does not identify which of its tickets is cancelled. */
   const isOwnCode = (old: OldTicket) => code && old.code === code && !(isCancelled && old.isCodeShared)
-  /** The venue's export has no barcode for a ticket that was printed again. */
+  /** The venue's export has no barcode for a reprinted ticket. */
   const isExportedBare = (match: TicketMatch) => match.order.number === number && isReprinted(match)
   const hasPassedItOn = (match: TicketMatch) =>
     match.old.isCodeShared &&
     (isExportedBare(match) || (slot === undefined ? wasRefunded(match) : !isStillThere(match)))
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
-  /** A ticket without a seat has got a new barcode if the file no longer has its own. */
+  /** A ticket without a seat has been given a new barcode if its old one is no longer in the file. */
   const hasLostCode = (old: OldTicket) =>
     !old.isCancelled && (areaId ?? old.areaId) === old.areaId && old.code && !isListed(old.code)
   const isKnownParty = all.some(({ old }) => old.code === partyCode)
-  /** Tickets without a seat are told apart by their party's barcode, while the file has that. */
+  /** Tickets without a seat are distinguished by their party's barcode, as long as the file contains it. */
   const isOfOtherParty = ({ code: own, partyCode: had = own }: OldTicket) =>
     slot === undefined &&
     had &&
@@ -106,7 +106,7 @@ export function matchOf(
   )
 }
 
-/** Where a row's barcode has moved from another performance, its tickets without a barcode have moved along. */
+/** If a row's barcode has moved from another performance, its tickets without a barcode have moved with it. */
 export function withCompanions(
   matches: readonly (TicketMatch | undefined)[],
   eventId: string,
@@ -122,8 +122,9 @@ export function withCompanions(
 }
 
 /**
- * The tickets of these orders that have no barcode, and whose seats no row of their order names. A row's new seats are theirs.
- * @param listed the tickets that the order's rows have for this performance
+ * The tickets in these orders that have no barcode and whose seats appear in none of their order's rows. They receive a
+ * row's new seats.
+ * @param listed the tickets in the order's rows for this performance
  */
 export function leftBehind(
   orders: readonly KnownOrder[],
@@ -143,7 +144,7 @@ export function leftBehind(
 /** Any other order is the venue's own, and its rows come from the venue's export. */
 export const isImported = ({ isOpen, held }: KnownOrder) => isOpen || held !== undefined
 
-/** Whether the venue has left a ticket on its place. */
+/** Whether a ticket is still on its imported place. */
 export const isStillThere = ({ order: { held, isOpen }, old }: TicketMatch): boolean =>
   isOpen ||
   !held ||
@@ -153,7 +154,7 @@ export const isStillThere = ({ order: { held, isOpen }, old }: TicketMatch): boo
 const isReprinted = ({ order, old }: TicketMatch) =>
   order.held?.value.lines.some(line => isSamePlace(line, old) && (line.issue ?? 1) > 1)
 
-/** A ticket that was exchanged here has gone only once its order has none left. */
+/** A ticket that was exchanged here is treated as refunded only once its order has no tickets left. */
 export function wasRefunded(match: TicketMatch): boolean {
   const order = match.order.held?.value
   if (!order || isStillThere(match)) return false
@@ -163,18 +164,18 @@ export function wasRefunded(match: TicketMatch): boolean {
   )
 }
 
-/** Whether an order's deposit is more than its tickets cost without these. */
+/** Whether an order's deposit would exceed its total without these tickets. */
 export const losesDeposit = (matches: readonly TicketMatch[]): boolean =>
   matches.some(({ order: { isPaid, depositMinor = 0, elsewhere } }) => {
     const left = elsewhere.tickets.filter(ticket => !ticket.isCancelled && matches.every(({ old }) => old !== ticket))
     return !isPaid && depositMinor > ticketsMinor(left)
   })
 
-/** Whether the venue has given its own money back for a ticket. */
+/** Whether the venue has refunded a ticket from its own funds. */
 export function wasPaidBackHere(match: TicketMatch): boolean {
   const { refunds = [] } = match.order.held?.value ?? {}
   const own = refunds.filter(({ lines }) => lines.some(line => isSamePlace(line, match.old)))
-  // No refund names a ticket that was exchanged first.
+  // If a ticket was exchanged first, no refund refers to it.
   return (
     wasRefunded(match) &&
     (own.length > 0 ? own : refunds).some(
@@ -184,7 +185,7 @@ export function wasPaidBackHere(match: TicketMatch): boolean {
   )
 }
 
-/** What a cancelled row comes to whose tickets the venue no longer has. */
+/** The fate of a cancelled row whose tickets the venue no longer has. */
 export function fateOfGone(all: readonly TicketMatch[]): ImportOutcome {
   const matches = all.filter(match => !match.old.isCancelled)
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
@@ -206,7 +207,7 @@ export function fateOfGone(all: readonly TicketMatch[]): ImportOutcome {
   return matches.some(isRefundedInPart) ? 'owes-rest' : 'void'
 }
 
-/** Gives the barcode of a party's cancelled ticket to one that is left. */
+/** Passes the barcode of a party's cancelled ticket to one of its remaining tickets. */
 export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): void {
   for (const gone of tickets.filter(ticket => ticket.isCancelled && ticket.isCodeShared)) {
     const heir = tickets.find(ticket => !ticket.isCancelled && isOfParty(ticket, gone))
@@ -221,7 +222,10 @@ export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): 
 
 const formerCodesAtMost = 5
 
-/** A ticket's barcodes once a file has said these. A door must know a replaced one, so that it can say so. */
+/**
+ * A ticket's barcodes after applying those from the file. Replaced barcodes are kept so that a door can report them as
+ * replaced.
+ */
 export function codesAfter(
   old: OldTicket | undefined,
   said: Pick<TicketToMatch, 'code' | 'partyCode'>,
@@ -231,16 +235,16 @@ export function codesAfter(
   return { code, partyCode, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
 
-/** The venue's own export may have the seller behind the name of a price. */
+/** The venue's own export may append the seller to a price name. */
 const isOtherName = (said: string | undefined, had: string | undefined) =>
   said !== undefined && had !== undefined && said !== had && !said.startsWith(`${had} (`)
 
-/** Whether a file names another seat or another area for a ticket. */
+/** Whether a file gives a ticket a different seat or area. */
 export const movesAway = (ticket: TicketToMatch | undefined, old: OldTicket): boolean =>
   (ticket?.areaId ?? old.areaId) !== old.areaId || (ticket?.slot ?? old.slot) !== old.slot
 
 /**
- * Whether a file's ticket is not what the venue has: it is new, valid again, elsewhere, scanned, or has another price or
+ * Whether a file's ticket differs from the venue's: it is new, reinstated, moved, scanned, or has a different price or
  * barcode.
  */
 export function saysOtherwise(ticket: TicketToMatch, eventId: string, match: TicketMatch | undefined): boolean {
@@ -250,7 +254,7 @@ export function saysOtherwise(ticket: TicketToMatch, eventId: string, match: Tic
   const hasMoved = old.eventId !== eventId || movesAway(ticket, old)
   const hasOtherPrice =
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
-  // The venue's own export has a party's barcode on the ticket that it has passed to.
+  // The venue's own export lists a party's barcode on the ticket that inherited it.
   const isPassedOn = order.elsewhere.tickets.some(
     ticket => ticket.isCodeShared && ticket.code === code && (!order.isOpen || isReprinted({ order, old: ticket })),
   )
@@ -266,6 +270,9 @@ export function saysOtherwise(ticket: TicketToMatch, eventId: string, match: Tic
   )
 }
 
-/** Whether a later list should still have a ticket: it is valid, also on another place, or its agency still owes it. */
+/**
+ * Whether a later list should still contain a ticket: it is valid, even if on a different place, or its agency still owes
+ * the money for it.
+ */
 export const isStillCounted = (match: TicketMatch): boolean =>
   !wasRefunded(match) || (match.order.elsewhere.agency !== undefined && wasPaidBackHere(match))

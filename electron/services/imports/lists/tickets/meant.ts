@@ -4,17 +4,17 @@ import type { ListImportDependencies, ImportBatch } from '../shelf'
 import { isImported, isStillThere, type TicketMatch } from './matching'
 import type { KnownOrder } from './orders'
 
-/** Which of the venue's tickets a file has meant so far, and which it lacks. */
+/** Tracks which of the venue's tickets a file has matched so far, and which are missing from it. */
 export function createMeant({ replica, clock }: ListImportDependencies) {
   const matched = new WeakSet<OldTicket>()
 
-  /** The valid tickets of these orders that no row has meant so far. */
+  /** The valid tickets in these orders that no row has matched so far. */
   const unmatched = (those: Iterable<KnownOrder>): TicketMatch[] =>
     [...those].flatMap(order =>
       order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
     )
 
-  /** Two lists may use one number for two people. These are the orders of the buyers whom this file means. */
+  /** Two lists may use the same number for different people. Keeps only the orders of the buyers that this file has matched. */
   function ofSameBuyer(family: readonly KnownOrder[]): KnownOrder[] {
     const meant = family.filter(order => order.elsewhere.tickets.some(old => matched.has(old)))
     return family.filter(({ buyer }) => meant.some(order => order.buyer === buyer))
@@ -23,13 +23,13 @@ export function createMeant({ replica, clock }: ListImportDependencies) {
   const isAhead = (eventId: string) =>
     Date.parse(replica.state.inventories.get(eventId)?.event?.value.start ?? '') > clock.now()
 
-  /** Those for coming performances that the file has no row for. */
+  /** The unmatched tickets for upcoming performances that have no row in the file. */
   const onOtherDates = (those: readonly KnownOrder[], { eventIds }: ImportBatch) =>
     unmatched(those.filter(order => order.isOpen)).filter(
       ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
     )
 
-  /** Whether a ticket is still valid for a coming performance, for which the file's order has no row any more. */
+  /** Whether a ticket is still valid for an upcoming performance for which the file's order no longer has a row. */
   const isLeftByFile = (match: TicketMatch, { order }: ImportEntry<'tickets'>, { part }: ImportBatch) =>
     isImported(match.order) &&
     isStillThere(match) &&

@@ -5,9 +5,9 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { type TicketMatch, movesAway } from './matching'
 
 /**
- * What a row moves within its order.
- * @param matches the venue's ticket for each of the row's
- * @param matched the tickets that a row has meant so far
+ * The moves that a row causes within its order.
+ * @param matches the venue's matching ticket for each ticket in the row
+ * @param matched the tickets matched by any row so far
  */
 export function movesOf(
   { order: { isWhole }, tickets }: ImportEntry<'tickets'>,
@@ -15,7 +15,10 @@ export function movesOf(
   matches: readonly (TicketMatch | undefined)[],
   matched: WeakSet<OldTicket>,
 ) {
-  /** The ticket that gives its seat to the row's ticket `n`, and gets that one's until its own row or the end of its order. */
+  /**
+   * The ticket that gives up its seat to the row's ticket `n`. It takes that ticket's old seat until its own row or the
+   * end of its order is reached.
+   */
   function displacedBy(place: Place, n: number): OldTicket | undefined {
     const { order, old } = matches[n] ?? {}
     return isWhole && order?.isOpen && old?.eventId === eventId && !old.isCancelled
@@ -24,14 +27,14 @@ export function movesOf(
   }
   return {
     displacedBy,
-    /** Whether another ticket of the order leaves this seat to the row's ticket `n`. */
+    /** Whether another ticket in the order vacates this seat for the row's ticket `n`. */
     isLeft: (place: Place, n: number): boolean =>
       displacedBy(place, n) !== undefined ||
       matches.some(
         (match, at) =>
           match && !match.old.isCancelled && isSamePlace(match.old, place) && movesAway(tickets[at], match.old),
       ),
-    /** The valid tickets that would get another place. */
+    /** The valid tickets that would move to a different place. */
     moving: matches.flatMap((match, n): TicketMatch[] => {
       const { areaId = '', slot = -1 } = tickets[n] ?? {}
       if (!match || match.old.isCancelled || (match.old.eventId === eventId && !movesAway(tickets[n], match.old)))

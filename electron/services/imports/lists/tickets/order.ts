@@ -15,11 +15,11 @@ import { firstNames } from '../../../settings'
 import { termsOf } from '../../venue/terms'
 import { priceTypeOf } from '../price-types'
 
-/** What files say of an order. All else follows from this and from the venue. */
+/** An order's imported data. Everything else is derived from this and from the venue. */
 export interface ImportedOrderDetails extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
   elsewhere: NonNullable<Order['elsewhere']>
   isPaid: boolean
-  /** What the earlier system took for a reservation. */
+  /** The deposit that the previous system took for a reservation. */
   depositMinor?: number | undefined
   /** When it was sold. */
   at: string
@@ -60,7 +60,7 @@ const wordsOf = (state: ReplicaState) =>
 
 export const noteAtMost = 500
 
-/** The counter finds an order by its note, so that has the old number. */
+/** The note contains the old order number, because the counter can search for an order by its note. */
 export function noteOf(
   state: ReplicaState,
   { order: { number, notes, paidMinor }, agency, currency }: ImportEntry<'tickets'>,
@@ -77,13 +77,13 @@ export function noteOf(
 
 const owedForMs = 365 * 86_400_000
 
-/** A reservation runs out at its next start. What is owed for a past performance can be paid for a year. */
+/** A reservation expires when its next performance starts. An amount owed for a past performance can be paid for up to a year. */
 function keptUntil(lines: readonly TicketLine[], nowMs: number): string {
   const ahead = lines.map(line => line.eventStart).filter(start => Date.parse(start) > nowMs)
   return ahead.sort()[0] ?? new Date(nowMs + owedForMs).toISOString()
 }
 
-/** The order as the venue keeps it. It bears no fee, and the tax that its prices include today. */
+/** The order as the venue stores it. It has no fee, and its prices include tax at today's rates. */
 export function orderOf(
   state: ReplicaState,
   { isPaid, depositMinor = 0, at, ...said }: ImportedOrderDetails,
@@ -120,7 +120,7 @@ export function orderOf(
     settledAt: status === 'sold' ? at : undefined,
     reservedUntil: status === 'reserved' ? keptUntil(lines, nowMs) : undefined,
     lines: lines.map((line, n) => ({ ...line, eventStart: valid[n]?.soldFor ?? line.eventStart })),
-    // So its buyer's name still finds it.
+    // Keeps the order searchable by its buyer's name.
     isListedWithoutEvent: lines.length === 0 || undefined,
     discounts: [],
     ...charged({ currency, lines, discounts: [] }, { tax, productions }),
@@ -136,7 +136,7 @@ export function orderOf(
   }
 }
 
-/** A new state of an order, with the steps and the reprints that it has had here. A ticket stays one for the start that it was sold for. */
+/** A new state of an order that keeps its local steps and reprints. Each ticket keeps the start time it was sold for. */
 export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   const printed = (line: TicketLine) => {
     const { issue, eventStart = line.eventStart } = lines.find(candidate => isSamePlace(candidate, line)) ?? {}
@@ -145,7 +145,7 @@ export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   return { ...order, operations, lines: order.lines.map(printed) }
 }
 
-/** @param seller stands in the name of the price, so that every report by price sets these tickets apart */
+/** @param seller included in the price name, so that every report by price lists these tickets separately */
 function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefined): TicketLine {
   const { eventId, areaId, slot, priceMinor } = ticket
   const inventory = found(state.inventories.get(eventId), 'event', eventId)
@@ -183,7 +183,10 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
   }
 }
 
-/** A season ticket is one seat on all dates of a package. Where the seats differ, the first of each date is one person's, and so on. */
+/**
+ * A season ticket is one seat on all dates of a package. If the seats differ between dates, the first seat on each date
+ * goes to one person, and so on.
+ */
 function withSeasons(
   state: ReplicaState,
   orderId: string,

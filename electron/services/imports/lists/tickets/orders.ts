@@ -13,13 +13,13 @@ import type { ImportPlaces } from './places'
 
 export type HeldOrder = ExistingRecord<Order & ImportableRecord>
 
-/** An order that a file may speak of. */
+/** An order that a file may refer to. */
 export interface KnownOrder extends ImportedOrderDetails {
-  /** Absent until it is first written, and for an order that the venue has sold itself. */
+  /** Absent until the order is first written, and for an order that the venue sold itself. */
   held?: HeldOrder
-  /** The order, if the venue has sold it itself. */
+  /** The order, if the venue sold it itself. */
   ofVenue?: Order
-  /** Its tickets and its money are as files made them, so a file may change it. */
+  /** The order's tickets and payments are still as imported, so a file may change it. */
   isOpen: boolean
   buyerName?: string | undefined
   buyerPhone?: string | undefined
@@ -33,7 +33,7 @@ export async function readImported({ connection }: Pick<ListImportDependencies, 
   return all
 }
 
-/** Whether the venue has only written a note on it, or printed tickets again. */
+/** Whether the venue has only added a note to the order or reprinted its tickets. */
 const hasSameTickets = ({ steps = [], operations, erasedAt, moves, cancelled }: Order): boolean =>
   steps.length > 0 &&
   steps.length === operations.length &&
@@ -69,11 +69,11 @@ export async function openOrders(parts: ListImportDependencies) {
     records,
     list,
     byId,
-    /** A scanner may get capitals wrong, so they do not count. */
+    /** Case-insensitive, because a scanner may get the case wrong. */
     withCode: (code: string) => byCode.get(code.toLowerCase()),
     lastOrder: () => last,
     nextNumber: () => numberText(tillElsewhere, 'order', ++last),
-    /** The order that has this as its number here, as in the venue's own export. */
+    /** Finds an order by its local number, as used in the venue's own export. */
     async numbered(number: string, eventId: string): Promise<KnownOrder | undefined> {
       if (/^\w+-\d{6,}$/.test(number) && !byNumber.has(number) && !searched.has(eventId)) {
         searched.add(eventId)
@@ -91,7 +91,7 @@ export async function openOrders(parts: ListImportDependencies) {
   }
 }
 
-/** Takes an order from one state to another, with its claims and its indexes. Undefined stands for no order. */
+/** The write that changes an order from one state to another, including its claims and indexes. Undefined means no order. */
 export function orderWrite(
   places: ImportPlaces,
   held: HeldOrder,
@@ -120,7 +120,7 @@ export function orderWrite(
   }
 }
 
-/** The orders that one order of the file has become, and the id for a further one. */
+/** The orders that one order in the file was split into, and the id for the next one. */
 export async function familyOf(
   orders: ImportedOrders,
   { order: { key, lastingKey = key, number }, agency, tickets }: ImportEntry<'tickets'>,
@@ -131,7 +131,7 @@ export async function familyOf(
   for (let own = orders.byId.get(idAt(0)); own; own = orders.byId.get(idAt(family.length))) family.push(own)
   const nextId = idAt(family.length)
   const numbered = number && eventId && (await orders.numbered(number, eventId))
-  // Where one of the two has no order number, the barcode shows that they are the same.
+  // If either side has no order number, match by barcode.
   const withCode = tickets
     .flatMap(({ code = '' }) => orders.withCode(code) ?? [])
     .filter(({ elsewhere: own }) => own.agency === agency?.name && !(number && own.number))
@@ -139,17 +139,17 @@ export async function familyOf(
   return { family, nextId, meant: [...new Set([...family, ...(numbered ? [numbered] : []), ...withCode])] }
 }
 
-/** How taking back names an order that stays. */
+/** The label shown for an order that an undo leaves in place. */
 export const nameOf = ({ value: { number, elsewhere, lines } }: HeldOrder): string =>
   [number, elsewhere?.number, ...new Set(lines.map(line => line.eventName))].filter(Boolean).join(', ')
 
-/** How many of an order's tickets its last import has brought or changed. */
+/** The number of an order's tickets that its last import added or changed. */
 export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {
   const before =
     (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(ticket => JSON.stringify(ticket)) ?? []
   const { tickets = [] } = elsewhere ?? {}
   const differing = before.length > 0 ? tickets.filter(ticket => !before.includes(JSON.stringify(ticket))) : []
-  // Another buyer or a payment changes all of them.
+  // A change of buyer or payment status affects all the tickets.
   const changesAll =
     differing.length === 0 || ['status', 'buyer'].some(field => field in (brought?.before ?? {}))
   return tickets.filter(ticket => differing.includes(ticket) || (changesAll && !ticket.isCancelled)).length

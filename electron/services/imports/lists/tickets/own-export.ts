@@ -4,12 +4,18 @@ import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import type { KnownOrder, ImportedOrders } from './orders'
 
-/** Recognises the rows of the venue's own export, for orders that the venue has sold or changed itself. No file changes those. */
+/**
+ * Recognises rows from the venue's own export, for orders that the venue sold or changed itself. Imports never change
+ * those orders.
+ */
 export function createOwnExport(orders: ImportedOrders) {
   const met = new WeakSet<TicketLine>()
   const exported = new WeakSet<KnownOrder>()
   return {
-    /** Whether the row's number is that of such an order, and that has these tickets now. No later row gets them. */
+    /**
+     * Whether the row has the number of such an order, and that order currently has these tickets. No later row can match
+     * them.
+     */
     async isRowOf(
       { order: { number }, state, tickets }: ImportEntry<'tickets'>,
       eventId: string,
@@ -37,7 +43,7 @@ export function createOwnExport(orders: ImportedOrders) {
       exported.add(known)
       return true
     },
-    /** The file has this order as it is now, so it lacks none of the tickets that the order came with. */
+    /** The file has this order in its current state, so none of the order's original tickets is treated as missing. */
     has: (order: KnownOrder): boolean => exported.has(order),
   }
 }

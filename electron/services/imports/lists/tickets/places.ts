@@ -11,25 +11,25 @@ import type { ListImportDependencies } from '../shelf'
 
 const { claim, lent } = keyspace
 
-/** Who has a place: an order, or else somebody with this name. */
+/** The holder of a place: either an order or a named party. */
 export type PlaceOccupant = { orderId: string } | { name: string; reason?: 'seat-held' | 'in-basket' }
 
 export type ImportPlaces = ReturnType<typeof openPlaces>
 
-/** Who has the places of the performances that an import touches, as it will be once the import's orders are written. */
+/** Tracks who holds each place at the performances that an import touches, as if the import's orders were already written. */
 export function openPlaces(
   { connection, replica }: ListImportDependencies,
   sellerOf: (orderId: string) => string | undefined,
 ) {
   const loaded = new Set<string>()
-  /** The texts of the claims in the cluster, and the blocks that sold places go back to. */
+  /** The raw claims in the cluster, and the blocks that sold places revert to. */
   const [stored, blocksBehind] = [new Map<string, string>(), new Map<string, string>()]
-  /** The orders that have taken places since. An empty text frees a place. */
+  /** The orders that have taken places since the claims were read. An empty string releases a place. */
   const planned = new Map<string, string>()
-  /** Where the search for a free place goes on. */
+  /** Where the search for an available place resumes. */
   const reached = new Map<string, number>()
 
-  /** An unreadable claim still takes its place. */
+  /** An unreadable claim still occupies its place. */
   function read(text: string | undefined): Claim | undefined {
     const decoded = text === undefined ? undefined : claim.decode(text)
     return (
@@ -48,7 +48,7 @@ export function openPlaces(
     claim?.state === 'block' ? agencyOf(claim, inventoryOf(place.eventId)?.event?.value ?? {}) : undefined
   const rivals = (place: Place) => rivalsOf(replica.state, { ...place, placeLabel: '' })
 
-  /** A sold ticket outweighs a hold of the venue, but not another agency's quota. */
+  /** A sold ticket overrides a house hold, but not another agency's quota. */
   function holderOf(place: Place, agency: string | undefined): PlaceOccupant | undefined {
     for (const own of [place, ...rivals(place)]) {
       const found = claimAt(own)
@@ -62,7 +62,10 @@ export function openPlaces(
     return undefined
   }
 
-  /** A place of the agency's quota, or else a free one. Without an area, an ordinary seat. `among` has its only slots, and `needs` its kind. */
+  /**
+   * Picks a place from the agency's quota, or else an available one. Without an area, picks an ordinary seat. `among`
+   * restricts the slots, and `needs` the kind of place.
+   */
   function pick(
     eventId: string,
     wanted: string | undefined,
@@ -76,7 +79,7 @@ export function openPlaces(
       reached.set(name, slot)
       return slot < end ? slot : undefined
     }
-    // In a trial, a performance that the import would make has room for all.
+    // In a preview, a performance that the import would create has unlimited room.
     if (!inventory) {
       const place = { eventId, areaId: wanted ?? 'any' }
       return { ...place, slot: next(eventId, Infinity, slot => !claimAt({ ...place, slot })) ?? 0 }
@@ -106,7 +109,7 @@ export function openPlaces(
     return undefined
   }
 
-  /** A standing place of the same area that the agency whose quota has this one has sold beyond it. */
+  /** If `place` is in an agency's quota, finds a standing place in the same area that the agency has sold beyond its quota. */
   function soldBeyond(place: Place, isLeaving: (key: string) => boolean): Place | undefined {
     const area = inventoryOf(place.eventId)?.areas.get(place.areaId)?.area?.value
     const agency = agencyAt(place, read(blocksBehind.get(claimKey(place))))
@@ -119,11 +122,14 @@ export function openPlaces(
     return undefined
   }
 
-  /** Writes the claims that differ between two states of an order. A block that it takes comes back when it lets go. */
+  /**
+   * Writes the claims that differ between two states of an order. If the order took a blocked place, the block is
+   * restored when the place is released.
+   */
   function moved(before: Order | undefined, after: Order | undefined): { ops: Op[]; guards: Compare[] } {
     const [had, has] = [before, after].map(order => (order ? claimsOf(order) : new Map<string, string>()))
     const [ops, guards]: [Op[], Compare[]] = [[], []]
-    /** Notes that a place, whose claim is `value` now, goes back to that block. */
+    /** Records that a place, currently claimed as `value`, reverts to the given block. */
     function lend(place: Place, value: string, text: string) {
       const [key, block] = [claimKey(place), read(text)]
       guards.push({ key, target: 'value', is: '=', value })
@@ -134,7 +140,7 @@ export function openPlaces(
       const key = claimKey(line)
       if (has?.has(key)) continue
       const block = blocksBehind.get(key)
-      // The venue gets its standing places back first: the agency's other ticket is now one of its quota.
+      // The venue gets its standing places back first, so the agency's over-quota ticket now moves into its quota.
       const heir = soldBeyond(line, key => Boolean(had?.has(key) && !has?.has(key)))
       const kept = heir ? undefined : block
       ops.push(kept ? put(key, kept) : remove(key), ...(block ? [remove(lentKey(line))] : []))
@@ -169,10 +175,10 @@ export function openPlaces(
 
   return {
     holderOf,
-    /** Whether the place is the agency's, or was until one of its tickets took it. */
+    /** Whether the place is in the agency's quota, or was until one of the agency's tickets took it. */
     isInQuota: (place: Place, agency: string) =>
       [stored, blocksBehind].some(texts => agencyAt(place, read(texts.get(claimKey(place)))) === agency),
-    /** What the venue's own hold on a place says, if it has one. */
+    /** The description of the house hold on a place, if there is one. */
     holdOn(place: Place): string | undefined {
       const own = read(stored.get(claimKey(place)))
       return own?.state === 'block' && !agencyAt(place, own)
@@ -181,7 +187,7 @@ export function openPlaces(
     },
     pick,
     moved,
-    /** Gives a place to an order, or frees it. */
+    /** Assigns a place to an order, or releases it. */
     plan(place: Place, orderId = ''): void {
       planned.set(claimKey(place), orderId)
       if (!orderId) reached.clear()

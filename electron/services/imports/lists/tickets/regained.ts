@@ -5,8 +5,8 @@ import { markedAgain, type ImportableRecord } from '../shelf'
 import type { ImportPlaces } from './places'
 
 /**
- * An order as it was before an import, with the places that it gets back. One standing place is as good as another.
- * @returns undefined if somebody else has one of its seats now, a standing area is full, or its performance is no longer as it was
+ * An order as it was before an import, with its places restored. Standing places are interchangeable.
+ * @returns undefined if one of its seats is now taken, a standing area is full, or its performance has changed
  */
 export function withPlacesAgain<Value extends Order & ImportableRecord>(
   places: ImportPlaces,
@@ -33,7 +33,7 @@ export function withPlacesAgain<Value extends Order & ImportableRecord>(
   const isSeat = ({ eventId, areaId }: Place) =>
     inventories.get(eventId)?.areas.get(areaId)?.area?.value.kind === 'seated'
   if (taken.some(isSeat)) return undefined
-  // The order's other tickets must not be picked for these.
+  // Reserve the order's other places first, so that they are not picked as substitutes.
   const planned = regained.filter(line => !taken.includes(line))
   for (const place of planned) places.plan(place, before.orderId)
   const others = taken.map(({ eventId, areaId }) => {

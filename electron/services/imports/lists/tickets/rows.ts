@@ -8,23 +8,26 @@ import { familyOf, type KnownOrder } from './orders'
 
 type OrderSaleEntry = ImportEntry<'tickets'>
 
-/** What the rows of one order of the file have come to so far. */
+/** The accumulated result of the rows of one order in the file. */
 export interface OrderRowsSummary {
   hasValid: boolean
-  /** One of them did not come in, so the file does not have the order whole. */
+  /** A row was not imported, so the file's version of the order is incomplete. */
   isLacking: boolean
-  /** Its buyer, its note, its day or its deposit has changed, and so have all of them. */
+  /** The order's buyer, note, date or deposit has changed, which affects all its rows. */
   isAmended?: boolean | undefined
-  /** The username of the last one's buyer. */
+  /** The username of the last row's buyer. */
   buyer?: string | undefined
-  /** The orders whose tickets they have meant. */
+  /** The orders whose tickets the rows have matched. */
   orders: Set<KnownOrder>
-  /** The tickets that they have moved, as they were. */
+  /** The tickets that the rows have moved, as they were before the move. */
   moved: TicketMatch[]
 }
 export const noRows = (): OrderRowsSummary => ({ hasValid: false, isLacking: false, orders: new Set(), moved: [] })
 
-/** Cancels what an earlier file had of an order, and this one lacks. @returns the last row's fate and the lost tickets, if there were any */
+/**
+ * Cancels an order's tickets that were in an earlier file but are missing from this one. @returns the last row's fate and
+ * the removed tickets, if there were any
+ */
 export async function cancelRest(
   desk: TicketImportContext,
   rows: OrderRowsSummary,
@@ -35,14 +38,14 @@ export async function cancelRest(
   const named = ofSameBuyer((await familyOf(orders, entry, '')).family).filter(
     order => entry.order.number || order.buyer === rows.buyer,
   )
-  // Without a number, an order whose buyer has a corrected name is known only by its seats.
+  // Without a number, an order whose buyer's name was corrected can only be identified by its seats.
   const family = entry.order.number ? named : [...new Set([...named, ...rows.orders])]
   const rest = [
     ...unmatched(family).filter(({ order, old }) => order.isOpen && turn.eventIds.includes(old.eventId)),
     ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
   ]
   for (const { old } of rest) await places.load(old.eventId)
-  // A moved ticket's seat may be among them already, with the ticket that it has displaced.
+  // A moved ticket's seat may already be included, under the ticket that it displaced.
   const moved = rows.moved.filter(
     ({ old }) => old.eventId === rest[0]?.old.eventId && !rest.some(match => isSamePlace(match.old, old)),
   )

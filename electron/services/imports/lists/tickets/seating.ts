@@ -12,7 +12,10 @@ import type { PlaceOccupant, ImportPlaces } from './places'
 
 export type SeatingVerdict = Pick<EntryImportResult, 'fate' | 'refused' | 'after'>
 
-/** Finds a place for each ticket of a row that has none yet, or has moved. It keeps none of them unless it finds all. A seat that `isLeft` by another ticket of the same order is free for the row's ticket `n`. */
+/**
+ * Finds a place for each ticket in a row that is new or has moved. Either all are placed or none is. If `isLeft` reports
+ * that another ticket in the order has vacated a seat, that seat is available to the row's ticket `n`.
+ */
 export function createSeating({ connection, replica }: ListImportDependencies, orders: ImportedOrders, places: ImportPlaces) {
   async function nameOf(holder: PlaceOccupant): Promise<string> {
     if ('name' in holder) return holder.name
@@ -70,7 +73,7 @@ export function createSeating({ connection, replica }: ListImportDependencies, o
         verdict = await refused('code-taken')
       else if (!place) verdict = await refused(inventory?.areas.size === 0 ? 'no-places' : 'full')
       else if (inventory && !placeAt(replica.state, inventory, place)) verdict = await refused('no-places')
-      // The venue has given one of this order's tickets that seat, or another plan.
+      // The venue has moved one of this order's tickets to that seat, or to another plan.
       else if (
         holder &&
         'orderId' in holder &&

@@ -6,7 +6,10 @@ import type { KnownOrder, ImportedOrders } from './orders'
 
 type TwinSaleEntry = ImportEntry<'tickets'>
 
-/** Without numbers, nothing shows that a booking has moved to another date. This finds the tickets that a new row may have been. */
+/**
+ * Without order numbers, nothing shows that a booking has moved to another date. This finds the existing tickets that a
+ * new row may replace.
+ */
 export function createTwinFinder({ replica, clock }: ListImportDependencies, orders: ImportedOrders, matched: WeakSet<OldTicket>) {
   const ofBuyers = new Map<string | undefined, KnownOrder[]>()
   for (const own of orders.byId.values())
@@ -14,7 +17,10 @@ export function createTwinFinder({ replica, clock }: ListImportDependencies, ord
       ofBuyers.set(own.buyer, [own])
   const eventOf = (eventId: string) => replica.state.inventories.get(eventId)?.event?.value
 
-  /** @returns as many tickets of that buyer, for another coming date of the show, which the file does not have for them */
+  /**
+   * @returns the same number of that buyer's tickets for another upcoming date of the show, which the file does not list
+   * for that buyer
+   */
   return function twinOf(entry: TwinSaleEntry, eventId: string, buyer: string | undefined, { part }: ImportBatch): TicketMatch[] {
     if (entry.order.number || !entry.order.isWhole) return []
     const isListed = (old: OldTicket) =>

@@ -2,18 +2,18 @@ import type { ImportEntry } from '#shared/imports/entries'
 import type { ImportOutcome } from '#shared/imports/fates'
 import { isStillThere, type TicketMatch } from './matching'
 
-/** Each list has an item for each ticket of a row. */
+/** Each list has one item per ticket in a row. */
 interface TicketComparison {
   matches: readonly (TicketMatch | undefined)[]
-  /** The file has another place, price or barcode than the venue. */
+  /** The file has a different place, price or barcode from the venue. */
   isOther: readonly boolean[]
-  /** That, or only one of them has it as paid. */
+  /** Like `isOther`, but also true if the paid status differs. */
   differs: readonly boolean[]
-  /** The row has changed its order's buyer, note or day. */
+  /** The row has changed its order's buyer, note or date. */
   isAmended: boolean
 }
 
-/** The fate of a valid row that changes no ticket, because the venue has it already, or has changed its order since. */
+/** The fate of a valid row that changes no ticket, because the venue already has it or has since changed its order. */
 export function fateWithoutChange(
   { order, state }: ImportEntry<'tickets'>,
   { matches, isOther, differs, isAmended }: TicketComparison,

@@ -8,13 +8,13 @@ import type { TicketMatch } from './matching'
 type SaleToPrice = ImportEntry<'tickets'>
 type TicketPrices = (number | undefined)[]
 
-/** What the venue asks for each ticket of a row. */
+/** The venue's price for each ticket in a row. */
 function venuePrices(
   state: ReplicaState,
   { performance: eventId, tickets, priceName: ofRow = '', isUnpriced }: SaleToPrice,
 ): TicketPrices {
   if (typeof eventId !== 'string') return tickets.map(() => undefined)
-  // A ticket without an area gets a seat of the first section that has one free.
+  // A ticket without an area gets a seat in the first section that has one available.
   const [firstSection = ''] = [...(state.inventories.get(eventId)?.areas ?? [])].flatMap(
     ([areaId, { area }]) => (area?.value.kind === 'seated' ? areaId : []),
   )
@@ -28,7 +28,10 @@ function venuePrices(
 
 const totalOf = (prices: TicketPrices) => sum(prices.map(price => price ?? Number.NaN))
 
-/** The prices of a row's tickets as shares of their order's sum, if those that it has had or the venue's add up to that. */
+/**
+ * Splits an order's total across a row's tickets, using their previous prices or the venue's prices if either set adds up
+ * to that total.
+ */
 function sharesOfOrder(
   state: ReplicaState,
   entry: SaleToPrice,
@@ -46,9 +49,9 @@ function sharesOfOrder(
 }
 
 /**
- * Gives a row's tickets the prices that it leaves open. They share a sum as an earlier file had them, or else by the
- * venue's prices, if either adds up to it.
- * @param part the rows that have come with it
+ * Fills in the prices that a row leaves unspecified. A total is split as in an earlier file, or else by the venue's
+ * prices, provided that they add up to it.
+ * @param part the rows sent in the same batch
  */
 export function withPrices(
   state: ReplicaState,

@@ -3,9 +3,12 @@ import type { HeldOrder } from './orders'
 
 const bare = (text: string) => text.replace(/^0+(?=\d+$)/, '')
 
-/** A spreadsheet drops the zeros in front. A row that is an earlier file's gets back those of its barcodes and its number. */
+/**
+ * Spreadsheets drop leading zeros. This restores them in the barcodes and order number of a row that matches an earlier
+ * import.
+ */
 export function zerosOf(records: readonly HeldOrder[]): (entry: ImportEntry<'tickets'>) => ImportEntry<'tickets'> {
-  /** By what is left of them. A text that the venue has as it is stands for itself. */
+  /** The original texts, keyed by their form without leading zeros. A text stored without leading zeros maps to itself. */
   const printed = new Map<string, string>()
   function list(scope: unknown[], text: string | undefined) {
     if (text && (bare(text) === text || !printed.has([...scope, bare(text)].join())))

@@ -5,10 +5,10 @@ import type { HistoryStep, HistoryWrite } from '../../history'
 import type { Age } from '../history'
 import { isUpkeep, keysOf, openIn, untilRecovered, type RestoredValue, valuesIn, worldAfter } from './reading'
 
-/** `recordless`: it is there, but its audit record did not fit its till's trail any more. */
+/** `recordless`: the change was recovered, but its audit record no longer fitted into its till's audit trail. */
 type ChangeOutcome = 'there' | 'recordless' | 'open' | 'gone'
 
-/** @returns a function that says what has become, in this age, of an earlier revision with an audit record */
+/** @returns a function that gives the fate, in this restore epoch, of an earlier revision that has an audit record */
 export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   const world = worldAfter(steps)
   const textOf = ({ key, value }: HistoryWrite) => `${key} ${value}`
@@ -30,7 +30,7 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
     const orders = valuesIn(step, 'order')
     if (orders.length > 0) {
       if (orders.every(order => include([storedAs(order)], order))) return 'there'
-      // A cancellation that goes on after the restore repeats its step, while the steps before it are listed.
+      // A cancellation that resumes after the restore repeats its own step, while the earlier steps are listed as lost.
       return orders.every(order => include([storedAs(order), ...lost], order)) ? 'open' : 'gone'
     }
     const lasting = step.changes.filter(({ key, value, leaseId }) => value && !leaseId && !isUpkeep(key))
@@ -40,7 +40,7 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   }
 }
 
-/** Whether some of `later` are this order, and have all of its steps between them. */
+/** Whether `later` contains versions of this order that together include all of its steps. */
 function include(later: readonly (RestoredValue | undefined)[], order: RestoredValue): boolean {
   const same = later.filter(one => one?.orderId === order.orderId && one?.status !== 'abandoned')
   const steps = same.flatMap(operationsOf)
@@ -49,7 +49,7 @@ function include(later: readonly (RestoredValue | undefined)[], order: RestoredV
 
 export const hasRecord = ({ changes }: HistoryStep): boolean => changes.some(({ key }) => isKind('audit', key))
 
-/** Each confirmed change is there, or is named as open. */
+/** Every confirmed change must be either present or listed as unresolved. */
 export function goneViolations(confirmed: readonly HistoryStep[], next: Age): ChaosViolation[] {
   const fateOf = fatesIn(next)
   return confirmed
@@ -63,7 +63,7 @@ export function goneViolations(confirmed: readonly HistoryStep[], next: Age): Ch
     }))
 }
 
-/** With all tills on, the replay leads through the very store that was confirmed, and leaves nothing to decide. */
+/** With all tills online, the replay must reproduce the confirmed state exactly and leave no conflicts. */
 export function exactViolations(confirmed: readonly HistoryStep[], before: Age, next: Age): ChaosViolation[] {
   const [was, is] = [worldAfter(confirmed), worldAfter(untilRecovered(next))]
   const lastSeen = before.steps.at(-1)?.revision ?? 0

@@ -13,7 +13,7 @@ import { gateViolations, lockViolations } from './rounds'
 
 const toldWithTrail = 5
 
-/** Checks a run with restores. Nothing is read but its history, and no code of the recovery is used. */
+/** Checks a run with restores. It reads only the run's history and shares no code with the recovery. */
 export function checkRestores(history: RestoreHistory): ChaosViolation[] {
   const { ages, attempts, journals } = history
   const last = ages.at(-1) as Age
@@ -46,7 +46,10 @@ export function checkRestores(history: RestoreHistory): ChaosViolation[] {
   ].map((one, n) => (n < toldWithTrail ? { ...one, trail: trailOf(one.about, { steps, attempts }) } : one))
 }
 
-/** The last age has all that the tills were told, each once, unless it is named as open. Baskets do not outlast a restore. */
+/**
+ * The last restore epoch must contain every change confirmed to a till exactly once, unless it is listed as unresolved.
+ * Baskets do not survive a restore.
+ */
 function onceViolations({ ages, attempts }: RestoreHistory, last: Age): ChaosViolation[] {
   const effects = noEffects()
   const violations: ChaosViolation[] = []

@@ -2,10 +2,13 @@ import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/w
 import type { Age, ChaosMail, RestoreHistory } from '../history'
 import { openIn, type RestoredValue } from './reading'
 
-/** A till that is killed may not have the changes of so long before on its disk. */
+/** A killed till may not have written the changes from this final interval to disk. */
 const journalLagMs = 1_000
 
-/** The keys of emails that came twice. One that only the absent till knew of does not count: no other can know that it went. */
+/**
+ * The keys of emails that were delivered twice. Excludes emails recorded only by the offline till, because no other till
+ * could know they had been sent.
+ */
 export function mailedTwice({
   mails,
   leftAloneAt,
@@ -22,7 +25,7 @@ export function mailedTwice({
   })
 }
 
-/** What the shop and the readers of email have seen. `world` is the store at the end. */
+/** Checks what the shop and the email recipients observed. `world` is the final state of the store. */
 export function outsideViolations(history: RestoreHistory, world: ChaosKeyspace): ChaosViolation[] {
   const { calls, servedRevoked } = history
   const orders = [

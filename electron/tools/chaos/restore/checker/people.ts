@@ -1,7 +1,7 @@
 import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
 import type { RestoreHistory } from '../history'
 
-/** A campaign's customer has a name that nobody else has. */
+/** Every customer in a chaos test has a unique name. */
 const names = (text: string, username: string) => text.includes(`Customer ${username}`)
 
 export const erasedIn = (world: ChaosKeyspace): string[] =>
@@ -9,7 +9,7 @@ export const erasedIn = (world: ChaosKeyspace): string[] =>
     isKind('user', key) && value.erasedAt ? String(value.username) : [],
   )
 
-/** No key has the name or the address of an erased person. */
+/** No key may contain the name or address of an erased customer. */
 export const storeViolations = (world: ChaosKeyspace, erased: readonly string[]): ChaosViolation[] =>
   [...world].flatMap(([key, { value }]) => {
     const text = JSON.stringify(value)

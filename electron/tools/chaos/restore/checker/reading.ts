@@ -10,28 +10,28 @@ export function worldAfter(steps: readonly HistoryStep[]): ChaosKeyspace {
   return world
 }
 
-/** The values that a revision put under keys of one kind. */
+/** The values that a revision wrote to keys of one kind. */
 export const valuesIn = ({ changes }: HistoryStep, kind: string): RestoredValue[] =>
   changes.flatMap<RestoredValue>(({ key, value }) => (value && isKind(kind, key) && parsed(value)) || [])
 
 export const keysOf = ({ changes }: HistoryStep): string =>
   changes.flatMap(({ key }) => (isKind('ledger', key) ? [] : key)).join(', ')
 
-/** What waits for a person's decision. */
+/** The lost sales or conflicts that are awaiting a manual decision. */
 export const openIn = (world: ChaosKeyspace, kind: 'lost' | 'conflict'): RestoredValue[] =>
   [...world].flatMap(([key, { value }]) => (isKind(kind, key) && !value.settled ? [value] : []))
 
 export const isReplay = ({ changes }: HistoryStep): boolean => changes.some(({ key }) => isKind('handed', key))
 
-/** The revisions of an age up to the end of its first round. */
+/** The revisions of a restore epoch up to the end of its first recovery round. */
 export function untilRecovered({ steps }: Age): HistoryStep[] {
   const end = steps.findIndex(step => valuesIn(step, 'era').some(({ outcome }) => outcome))
   return end < 0 ? steps : steps.slice(0, end + 1)
 }
 
 /**
- * The revisions of an age that the tills surely know: a whole sale was made after the observer had seen them. Of later
- * ones only an attempt's outcome tells, since their answers may have been cut off.
+ * The revisions of a restore epoch that the tills are certain to have, because an entire sale took place after the
+ * observer saw them. For later revisions the response may have been lost, so only the attempt's outcome is reliable.
  */
 export function confirmedIn(age: Age, attempts: readonly ChaosAttempt[]): HistoryStep[] {
   const lastSaleAt = attempts
@@ -43,6 +43,9 @@ export function confirmedIn(age: Age, attempts: readonly ChaosAttempt[]): Histor
   return age.steps.filter(({ at }) => at < lastSaleAt)
 }
 
-/** What tills write for their own running. Every other lasting key must come back, whatever its kind declares. */
+/**
+ * Whether a key holds the tills' own housekeeping data. Every other persistent key must be recovered, regardless of what
+ * its kind declares.
+ */
 export const isUpkeep = (key: string): boolean =>
   /^(era|handed|recovered|stamp|terminal):|^config:erased$/.test(key)

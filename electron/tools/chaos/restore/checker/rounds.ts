@@ -11,7 +11,7 @@ const violation = (rule: string, { revision }: HistoryStep, about: string): Chao
   about,
 })
 
-/** Nobody works during the first round. Before it, a message that was under way may still arrive. */
+/** No work is allowed during the first recovery round. An in-flight message may still arrive before the round starts. */
 export function gateViolations(age: Age): ChaosViolation[] {
   const steps = untilRecovered(age)
   return steps
@@ -20,7 +20,10 @@ export function gateViolations(age: Age): ChaosViolation[] {
     .map(step => violation('worked-in-recovery', step, keysOf(step)))
 }
 
-/** What a round has left open stays as it is, until it is decided. A later lock may be unknown to a till for a moment. */
+/**
+ * Keys locked by a recovery round must not change until the conflict is resolved. A till may take a moment to see locks
+ * added later.
+ */
 export function lockViolations({ steps }: Age): ChaosViolation[] {
   const world: ChaosKeyspace = new Map()
   const violations: ChaosViolation[] = []

@@ -70,7 +70,7 @@ export const afterwardOperations: readonly ChaosOperation[] = [
     },
   },
   {
-    // The order's own till may be dead.
+    // The till that made the order may be down.
     name: 'a supervisor’s word on a card',
     weight: 1,
     can: hasSold,

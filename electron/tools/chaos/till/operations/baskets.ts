@@ -113,7 +113,7 @@ export const basketOperations: readonly ChaosOperation[] = [
     },
   },
   {
-    // A comp as often as another price, and sometimes the listed one again.
+    // Picks a comp as often as a custom price, and sometimes reverts to the list price.
     name: 'set a price by hand',
     weight: 2,
     can: hasBasket,
@@ -166,7 +166,7 @@ export function openBasket(
   })
 }
 
-/** Updates the cashier's view of a basket from the terminal, whatever the outcome of the change was. */
+/** Refreshes the cashier's view of a basket from the terminal, regardless of the change's outcome. */
 async function lookAt(window: ChaosWindow, basket: ChaosBasket, told: RecordedOutcome<unknown>): Promise<void> {
   const { baskets } = await tillNow(window.terminal)
   const shown = baskets.find(({ basketId }) => basketId === basket.basketId)
@@ -174,7 +174,7 @@ async function lookAt(window: ChaosWindow, basket: ChaosBasket, told: RecordedOu
   else if (told.outcome !== 'unknown') forget(window, basket)
 }
 
-/** Frees a basket; the window is done with it whatever is answered. */
+/** Releases a basket. The window discards it regardless of the response. */
 export async function letGo(window: ChaosWindow, basket: ChaosBasket): Promise<void> {
   const { terminal, recorder } = window
   const { basketId } = basket

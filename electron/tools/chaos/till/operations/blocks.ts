@@ -8,7 +8,7 @@ import type { ChaosOperation } from './operation'
 
 const { eventId, hall } = venue
 const kinds = ['house', 'kill', 'press', 'companion'] as const
-/** How many seats are searched for blocks: only the best seats are ever blocked. */
+/** The number of seats to search for blocks. Only the best seats are ever blocked. */
 const lookedAt = 400
 
 const rangeOf = (slot: number): SlotRange => ({ areaId: hall.areaId, first: slot, last: slot })
@@ -17,7 +17,7 @@ const rangeOf = (slot: number): SlotRange => ({ areaId: hall.areaId, first: slot
 const someSeats = (window: ChaosWindow) =>
   bestSeats(window, 3).flatMap(want => (want.pick === 'slot' ? rangeOf(want.slot) : []))
 
-/** The seats that this terminal shows blocked. */
+/** The seats that this terminal shows as blocked. */
 function blockedSeats({ terminal }: ChaosWindow): number[] {
   const claims = terminal.replica.state.inventories.get(eventId)?.areas.get(hall.areaId)?.claims
   if (!claims) return []
@@ -29,7 +29,7 @@ const hasBlocked = (window: ChaosWindow) => blockedSeats(window).length > 0
 const someBlocked = (window: ChaosWindow) =>
   window.random.shuffled(blockedSeats(window)).slice(0, 1 + window.random.below(3))
 
-/** Keeping seats from sale, and giving them back. */
+/** Operations that block and unblock seats. */
 export const blockOperations: readonly ChaosOperation[] = [
   {
     name: 'block for a while',
@@ -60,7 +60,7 @@ export const blockOperations: readonly ChaosOperation[] = [
     async run(window) {
       const { terminal, recorder } = window
       const step = { operationId: newId(), eventId, ranges: someBlocked(window).map(rangeOf) }
-      // The audit trail names the step as its part 1.
+      // The audit trail records this step as part 1 of the operation.
       const subject = { does: 'administer', operationId: `${step.operationId}.1` } as const
       await recorder.attempt('unblock', subject, () => terminal.selling.blocks.unblock(manager, step))
     },

@@ -5,10 +5,10 @@ import { aBasket, hasBasket, manager, type ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 import { order } from './sales'
 
-/** So few that two tills give the same address at once. */
+/** The pool is small, so that two tills sometimes use the same address concurrently. */
 const addresses = Array.from({ length: 40 }, (_, n) => `Customer.${n}@example.org`)
 
-/** The people who buy. */
+/** Operations on customers. */
 export const customerOperations: readonly ChaosOperation[] = [
   {
     name: 'make a customer',

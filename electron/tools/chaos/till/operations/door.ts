@@ -6,7 +6,7 @@ import type { ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 import { ordersFrom } from './steps'
 
-/** The guests of the newest few orders crowd at every door. Without the cluster, a door knows only older ones. */
+/** Customers from the few newest orders turn up at every door. A door that is offline has only older orders. */
 async function crowdAt({ terminal }: ChaosWindow, list: DoorList): Promise<ListedOrder[]> {
   const newest = [...list.orders.keys()].at(-1) ?? ''
   const reading = ordersFrom(terminal, newest, 100).then(orders => {

@@ -6,9 +6,9 @@ import { sharedNow } from '../../../bench/clock'
 import { manager, type ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 
-/** Every till chooses among the same trays. */
+/** All tills choose from the same set of trays. */
 const trays = Array.from({ length: 30 }, (_, n) => n + 1)
-/** Tills close on the same beat, so that those who chose the same shift close it at once. */
+/** Tills close shifts on a shared tick, so that tills that picked the same shift race to close it. */
 const beatMs = 400
 
 const stateAt = ({ terminal }: ChaosWindow) => terminal.drawers.state.state()
@@ -22,7 +22,7 @@ function needsTray(window: ChaosWindow): boolean {
   return !shift || shift.day < today || provisional.some(count => count.shift.number === shift.number)
 }
 
-/** Takes a step on the drawers. If its outcome is unknown, the window later sends it again. */
+/** Performs a cash drawer step. If the outcome is unknown, the window retries it later. */
 async function step(window: ChaosWindow, name: string, work: (operationId: string) => Promise<unknown>) {
   const operationId = newId()
   const send = async () => {
@@ -34,7 +34,7 @@ async function step(window: ChaosWindow, name: string, work: (operationId: strin
   await send()
 }
 
-/** An operation on one of the shifts, at whichever till, for which `fits` holds. */
+/** Defines an operation on a shift, at any till, that satisfies `fits`. */
 const onShift = (
   name: string,
   weight: number,
@@ -49,7 +49,10 @@ const onShift = (
 
 const isSelling = ({ state, drawer }: Shift) => state === 'open' && drawer !== safe
 
-/** Opening, moving, counting and closing. Cash needs a shift, so a till without a tray soon opens one. */
+/**
+ * Operations that open shifts, move and count cash, and close shifts. Cash payments need a shift, so a till without a
+ * tray soon opens one.
+ */
 export const drawerOperations: readonly ChaosOperation[] = [
   {
     name: 'open a shift',
@@ -93,7 +96,7 @@ export const drawerOperations: readonly ChaosOperation[] = [
   onShift('close a shift', 4, ({ state, counts }) => state === 'counting' && counts.length > 0, close),
 ]
 
-/** Without the cluster, the count is provisional, and the till closes the shift later by itself. */
+/** While offline, the count is provisional, and the till closes the shift automatically later. */
 function count({ terminal, recorder, random }: ChaosWindow, shift: Shift) {
   const counted = { cash: { EUR: random.below(500_00) } }
   return recorder.attempt('count', { does: 'nothing-checked' }, () =>

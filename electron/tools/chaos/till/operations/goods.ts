@@ -27,7 +27,7 @@ const keptPiece = ({ status, goods = [] }: Order) =>
   status === 'sold' ? goods.findIndex(({ returnedIn }) => !returnedIn) : -1
 const withGoods = ({ sold }: ChaosWindow) => sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
 
-/** Articles, gift cards, donations and deposits. */
+/** Operations on merchandise, gift cards, donations and deposits. */
 export const goodsOperations: readonly ChaosOperation[] = [
   {
     name: 'sell goods alone',

@@ -16,7 +16,7 @@ import { seasonOperations } from './seasons'
 import { venueOperations } from './venue'
 import { waitingOperations } from './waiting'
 
-/** Everything that is done at the windows of a campaign. */
+/** All the operations that cashiers perform in a chaos test. */
 export const operations: readonly ChaosOperation[] = [
   ...basketOperations,
   ...moveOperations,

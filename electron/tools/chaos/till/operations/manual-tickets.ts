@@ -5,7 +5,7 @@ import { bestSeats, newIds } from '../window'
 import type { ChaosOperation } from './operation'
 import { noteSale } from './sales'
 
-/** A blank asks for a seat that all windows want, so it often clashes. */
+/** Manual tickets target the seats that all windows compete for, so they often cause double sales. */
 export const manualTicketOperations: readonly ChaosOperation[] = [
   {
     name: 'type in a blank',

@@ -9,7 +9,7 @@ const aside = (window: ChaosWindow) => standing(window).filter(basket => basket.
 const elsewhere = (window: ChaosWindow) =>
   standing(window).filter(({ terminalId }) => terminalId !== window.terminal.id)
 
-/** Operations that put a basket aside, or take it from another terminal. */
+/** Operations that park a basket or take one over from another terminal. */
 export const moveOperations: readonly ChaosOperation[] = [
   {
     name: 'put aside',

@@ -12,7 +12,7 @@ const reserved = ({ terminal }: ChaosWindow) =>
   [...terminal.replica.state.reservations.keys()].map(key => key.slice('order:'.length))
 export const hasReserved = (window: ChaosWindow) => reserved(window).length > 0
 
-/** What can happen to an order after it was made. */
+/** Operations on existing orders. */
 export const orderOperations: readonly ChaosOperation[] = [
   {
     name: 'refund',
@@ -24,7 +24,7 @@ export const orderOperations: readonly ChaosOperation[] = [
     },
   },
   {
-    // As when a customer comes to one window and their companion to another.
+    // Simulates a customer going to one window while their companion goes to another.
     name: 'refund another till’s sale',
     weight: 3,
     can: hasSold,
@@ -92,7 +92,7 @@ export const orderOperations: readonly ChaosOperation[] = [
           with: { orderId: other.order.orderId, place: theirs },
         }),
       )
-      // The other order's tickets may have changed, and this window does not know the new ones.
+      // The other order's tickets may have changed, so this window's copy may be stale.
       if (told !== 'refused') window.sold = window.sold.filter(sale => sale !== other)
     },
   },
@@ -137,7 +137,7 @@ async function refund(window: ChaosWindow, operation: string, order: Order, plac
   )
 }
 
-/** One of the reservations, as the cluster has it now. */
+/** Picks a reservation and reads its current state from the cluster. */
 export async function aReservation(window: ChaosWindow): Promise<Order | undefined> {
   const { replica, connection } = window.terminal
   const kv = await connection.get(`order:${window.random.pick(reserved(window))}`).catch(() => undefined)

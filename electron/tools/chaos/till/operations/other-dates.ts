@@ -20,7 +20,7 @@ function oldTickets(window: ChaosWindow, order: Order) {
 const withOldTickets = (window: ChaosWindow) =>
   window.sold.filter(({ order }) => oldTickets(window, order).length > 0)
 
-/** Also those that have their other date already: a guest may ask again. */
+/** Includes orders that have already been rebooked, because a customer may ask again. */
 function losses(window: ChaosWindow) {
   const event = eventAt(window, eventId)
   return window.sold.flatMap(({ order }) =>
@@ -28,7 +28,7 @@ function losses(window: ChaosWindow) {
   )
 }
 
-/** One night is postponed again and again, and its guests go to the matinee instead. */
+/** One performance is postponed repeatedly, and its customers rebook for the matinee. */
 export const otherDateOperations: readonly ChaosOperation[] = [
   {
     name: 'sell for an uncertain date',
@@ -78,7 +78,7 @@ export const otherDateOperations: readonly ChaosOperation[] = [
           () => terminal.cancelling.rebook(terminal.seller, { ...asked, code: newId() }),
           ({ orderId }) => orderId,
         )
-      // Two of a party may ask at the same moment.
+      // Two members of a party may ask at the same time.
       await Promise.all(Array.from({ length: 1 + random.below(2) }, rebook))
     },
   },

@@ -9,7 +9,7 @@ import { change } from './steps'
 
 const { eventId, hall } = venue
 
-/** Moves the gala back and forth between its layouts, and sells and refunds the seats that this concerns. */
+/** Moves the gala back and forth between its layouts, and sells and refunds the affected seats. */
 export const planOperations: readonly ChaosOperation[] = [
   {
     name: 'move to the other plan',

@@ -22,7 +22,7 @@ import type { ChaosOperation } from './operation'
 /** Refusals that leave the basket open: the cashier can retry, or take another payment. */
 const laterPerhaps = ['NO_QUORUM', 'STORAGE_FULL', 'VOUCHER_UNUSABLE', 'GIFT_TOO_LOW', 'NO_SHIFT']
 
-/** The end of a new reservation. */
+/** The expiry time for a new reservation. */
 export const inSomeSeconds = ({ clock, random }: ChaosWindow) =>
   new Date(clock.now() + 3_000 + random.below(8_000)).toISOString()
 
@@ -70,7 +70,7 @@ export const saleOperations: readonly ChaosOperation[] = [
   },
   { name: 'sell at once', weight: 5, run: window => sellAtOnce(window, something(window)) },
   {
-    // Nobody competes for these places, so the sale's late copies find them free.
+    // These places are uncontested, so they are still available when delayed copies of the sale arrive.
     name: 'sell standing places at once',
     weight: 1,
     run: window => sellAtOnce(window, anyPlaces(window, 3)),
@@ -104,7 +104,7 @@ export const saleOperations: readonly ChaosOperation[] = [
     can: ({ unsettled }) => unsettled.length > 0,
     async run({ unsettled, random }) {
       const matter = unsettled.shift()
-      // As a cashier would: retries, or asks for the outcome.
+      // Retry or query the outcome, as a cashier would.
       await (random.next() < 0.4 ? matter?.again() : matter?.settle())
     },
   },
@@ -139,7 +139,7 @@ export function commit(window: ChaosWindow, basket: ChaosBasket): Promise<void> 
   )
 }
 
-/** Makes an order of a basket, in one way or another. */
+/** Turns a basket into an order, in one of several ways. */
 export async function order(
   window: ChaosWindow,
   basket: ChaosBasket,
@@ -170,7 +170,7 @@ export function noteSale(
     window.unsettled.push({ again, settle: () => settle(window, orderId, again) })
 }
 
-/** Asks for an order's outcome. `ok` means that it was made, `refused` that it never will be. */
+/** Queries an order's outcome. `ok` means that it was created, and `refused` that it never will be. */
 async function settle(window: ChaosWindow, orderId: string, again: () => Promise<void>): Promise<void> {
   const { terminal, recorder } = window
   const told = await recorder.attempt('settle', { does: 'make-order', orderId }, async () => {

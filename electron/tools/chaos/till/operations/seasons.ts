@@ -6,7 +6,7 @@ import { commit } from './sales'
 
 const { packageId, eventIds, choose } = venue.season
 
-/** Season tickets. Once they are sold, the other operations exchange, refund and scan their dates. */
+/** Operations that sell season tickets. The other operations then exchange, refund and scan their individual dates. */
 export const seasonOperations: readonly ChaosOperation[] = [
   {
     name: 'sell a season ticket',

@@ -9,10 +9,10 @@ export const hasSold = ({ sold }: ChaosWindow) => sold.some(({ lines }) => lines
 export const aSale = ({ sold, random }: ChaosWindow): ChaosSale =>
   random.pick(sold.filter(({ lines }) => lines.length > 0))
 
-/** How many orders are searched for a suitable one. */
+/** The number of orders to search for a suitable one. */
 const lookedAt = 12
 
-/** The orders from this id on, or none if the cluster does not answer. */
+/** Reads the orders starting at this id. Returns none if the cluster is unreachable. */
 export async function ordersFrom(
   { connection }: ChaosWindow['terminal'],
   orderId: string,
@@ -24,7 +24,10 @@ export async function ordersFrom(
   return kvs.map(kv => keyspace.order.read(kv)).filter(order => order.status !== 'abandoned')
 }
 
-/** Picks an order, of any till, that was begun right after an order of this window: ids sort by time. */
+/**
+ * Picks an order, from any till, that was started just after one of this window's orders. This works because ids sort by
+ * time.
+ */
 export async function recentOrder(
   { terminal, sold, random }: ChaosWindow,
   isWanted: (order: Order) => boolean,
@@ -34,7 +37,7 @@ export async function recentOrder(
   return random.shuffled(orders.filter(isWanted))[0]
 }
 
-/** Takes a step on an order. If the outcome is unknown, the window later resends the step or asks about it. */
+/** Performs a step on an order. If the outcome is unknown, the window later retries the step or queries its outcome. */
 export async function change(
   window: ChaosWindow,
   operation: string,

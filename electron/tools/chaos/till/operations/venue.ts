@@ -4,7 +4,7 @@ import { pricesMinor, venue } from '../../venue'
 import { manager, type ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 
-/** The event that is cancelled once half of its places are taken, which is late in a campaign. */
+/** The event that is cancelled once half its places are taken, which happens late in a chaos test. */
 const calledOff = ({ terminal }: ChaosWindow) => {
   const { eventId, floor } = venue.calledOff
   const night = terminal.replica.state.inventories.get(eventId)

@@ -6,7 +6,7 @@ import type { ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 
 const { eventId, floor } = venue.soldOut
-/** The checker judges these by the keys that they write. */
+/** The checker verifies these operations only through the keys they write. */
 const unjudged = { does: 'nothing-checked' } as const
 
 const entries = ({ terminal }: ChaosWindow) => waitingListAt(terminal.replica.state, eventId)
@@ -15,7 +15,7 @@ const openOffers = (window: ChaosWindow) =>
     ({ orderId }) => orderId && window.terminal.replica.state.reservations.has(keyspace.order.key(orderId)),
   )
 
-/** A few places that come back all the time, for people who wait and for people who walk in. */
+/** A few places are released over and over, for both waiting-list and walk-up customers. */
 export const waitingOperations: readonly ChaosOperation[] = [
   {
     name: 'join the waiting list',

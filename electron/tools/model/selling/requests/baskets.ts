@@ -66,7 +66,7 @@ export function drop(by: TerminalName, ...slots: number[]): ModelRequest {
   }
 }
 
-/** A supervisor, or a recall, moves the other terminal's basket to this one. */
+/** Moves the other terminal's basket to this one, through a supervisor's action or a recall. */
 export function takeOver(by: TerminalName, from: string): ModelRequest {
   return {
     says: `${by} takes basket ${from} over`,

@@ -12,7 +12,7 @@ type ModelOrderChange = (
   keeps: SellingRuleFilter,
 ) => { after: ModelOrder; freed?: readonly number[]; basket?: ModelBasket; voucherBack?: boolean } | undefined
 
-/** A wish that changes an order. The same wish again carries the same operation id. */
+/** A request that changes an order. Retries of the same request use the same operation id. */
 function operation(
   by: TerminalName,
   name: string,
@@ -48,7 +48,7 @@ function operation(
   }
 }
 
-/** Gives the money of one ticket back, and frees its seat. */
+/** Refunds one ticket and releases its seat. */
 export const refundOne = (by: TerminalName, order: string): ModelRequest =>
   operation(by, 'refund', order, `${by} refunds one ticket of ${order}`, before => {
     const [slot, ...lines] = before.lines
@@ -62,7 +62,7 @@ export const collect = (by: TerminalName, order: string): ModelRequest =>
     before.status === 'reserved' ? { after: { ...before, status: 'sold' } } : undefined,
   )
 
-/** Lets a reservation go whose time is over. */
+/** Releases an expired reservation. */
 export const expire = (by: TerminalName, order: string): ModelRequest =>
   operation(
     by,
@@ -95,16 +95,16 @@ export function settlePayment(by: TerminalName, order: string): ModelRequest {
   }
 }
 
-/** The device's ids for the two cards that pay one order together. */
+/** The device's ids for the two cards in a split payment. */
 export const cardsOf = (order: string) => [order, `${order}, second card`] as const
 
-/** Collects a reservation with two cards: from now on the order waits for the cards and does not expire. */
+/** Collects a reservation with two cards. The order then waits for the card results and no longer expires. */
 export const collectByCards = (by: TerminalName, order: string): ModelRequest =>
   operation(by, 'collection', order, `${by} collects the reservation ${order} with two cards`, before =>
     before.status === 'reserved' ? { after: { ...before, status: 'paying', charged: 0 } } : undefined,
   )
 
-/** Asks the device for the card that is open. */
+/** Asks the device to charge the outstanding card. */
 export const askDevice = (by: TerminalName, order: string): ModelRequest => ({
   says: `${by} asks the device for the open card of ${order}`,
   begin(state) {
@@ -119,7 +119,7 @@ export const askDevice = (by: TerminalName, order: string): ModelRequest => ({
   },
 })
 
-/** The cashier reads off the device that it charged one of the two cards, and records that. */
+/** The cashier sees on the device that one of the two cards was charged, and records the result. */
 export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'second'): ModelRequest =>
   operation(
     by,

@@ -28,7 +28,7 @@ export const send = (state: SellingModelState, by: TerminalName, message: ModelM
 export const isIdle = (state: SellingModelState, by: TerminalName) =>
   state.tills[by].status === 'running' && state.tills[by].waiting === undefined
 
-/** The terminal's basket, if the terminal is idle and the basket is not in doubt. */
+/** The terminal's basket, if the terminal is idle and no change to the basket has an unknown outcome. */
 export const certainBasket = (state: SellingModelState, by: TerminalName): ModelBasket | undefined => {
   const { basket } = state.tills[by]
   return isIdle(state, by) && basket && !basket.outcomeUnknown ? basket : undefined
@@ -36,7 +36,7 @@ export const certainBasket = (state: SellingModelState, by: TerminalName): Model
 
 export const typeOf = (state: SellingModelState) => read(state, 'type', key.type)
 
-/** Writes the id to the journal before its first message; the cashier waits for the outcome. */
+/** Writes the id to the journal before the first message is sent. The cashier then waits for the outcome. */
 export function begun(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
   const till = state.tills[by]
   const isKnown = till.journal.some(other => idOf(other) === idOf(matter))
@@ -57,7 +57,7 @@ export const timeIsOver = (state: SellingModelState, by: TerminalName, keeps: Se
     ? terminalNames.every(name => state.past.includes(name))
     : state.past.includes(by)
 
-/** A wish that only sends a transaction. The cashier is told nothing or, with `tells`, that it is done. */
+/** A request that only sends a transaction. The cashier gets a confirmation only if `tells` is set. */
 export function plain(
   by: TerminalName,
   says: string,

@@ -8,7 +8,7 @@ interface SaleRequest {
   status?: ModelSale['status']
 }
 
-/** The id for a try of `customer`'s sale, or nothing if the customer has been served. */
+/** The id for an attempt at `customer`'s sale, or undefined if the customer has already been served. */
 function saleId(state: SellingModelState, by: TerminalName, customer: string, keeps: SellingRuleFilter): string | undefined {
   const { told } = state.tills[by]
   const tries = Object.keys(told).filter(id => id.split('#')[0] === customer)

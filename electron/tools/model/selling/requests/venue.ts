@@ -10,7 +10,7 @@ export const unblock = (by: TerminalName, slot: number): ModelRequest =>
     isBlocked(state, slot) ? unblockTxn(keeps, state, slot) : undefined,
   )
 
-/** Lifts a block whose time is over. */
+/** Releases an expired block. */
 export const releaseBlock = (by: TerminalName, slot: number): ModelRequest =>
   plain(by, `lifts the block of seat ${slot}: its time is over`, (state, keeps) =>
     isBlocked(state, slot) && timeIsOver(state, by, keeps) ? unblockTxn(keeps, state, slot) : undefined,
@@ -41,7 +41,7 @@ export const freeBaskets = (by: TerminalName): ModelRequest =>
     () => 'cancellation',
   )
 
-/** A terminal's clock passes the end of the timed block or reservation. Clocks may do so in any order. */
+/** A terminal's clock passes the expiry time of the block or reservation. The clocks may do so in any order. */
 export const clockPasses = (by: TerminalName): ModelRequest => ({
   says: `the clock of ${by} passes the end`,
   begin: state => (state.past.includes(by) ? undefined : { ...state, past: [...state.past, by].sort() }),

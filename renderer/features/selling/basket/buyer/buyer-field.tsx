@@ -58,7 +58,7 @@ export function BuyerField() {
   )
 }
 
-/** At an empty basket: the customer first, and then her tickets. */
+/** Shown while the basket is empty, so that the customer can be chosen before the tickets. */
 export function BuyerButton() {
   if (useTill(state => state.buyer !== undefined)) return null
   return (

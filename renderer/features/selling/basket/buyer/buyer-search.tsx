@@ -15,12 +15,15 @@ import { KeepsTyped } from '../keeps-typed'
 import { takeLanguageOf } from '../ticket-language'
 import { NewCustomerForm } from './new-customer-form'
 
-/** Finds the basket's customer, or makes a new one. */
+/** Finds a customer for the basket, or creates a new one. */
 export function BuyerSearch({ onClose }: { onClose(): void }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const [isNew, setNew] = useState(false)
-  /** The text for which Enter was pressed early. Enter applies when the results arrive, unless the text changed. */
+  /**
+   * The search text at the time of an early Enter. That Enter is applied when the results arrive, unless the text has
+   * changed.
+   */
   const [enteredFor, setEnteredFor] = useState<string>()
   const { found, failure } = useCustomers(text)
   const input = useRef<HTMLInputElement>(null)
@@ -54,7 +57,7 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
     else setNew(true)
   }
 
-  // After a season ticket this field opens unasked, where a cashier would type the cash.
+  // This field opens automatically after a season ticket is added, just when a cashier would type the cash amount.
   const isCash = /^\d{1,4}([.,]\d{0,2})?$/.test(typed) && currentBasket()?.lines.some(line => line.season)
   const isListed = typed !== '' && !isCash
 

@@ -16,10 +16,10 @@ import { useOwnKeys } from '../../../../ui/use-own-keys'
 import { KeepsTyped } from '../keeps-typed'
 import { isPhoneOrEmpty, PhoneField } from './phone-field'
 
-/** Creates a customer from a name and optional contact details, after showing who else it might be. */
+/** Creates a customer from a name and optional contact details, after showing possible duplicates. */
 export function NewCustomerForm(props: { name: string; onMade(customer: BuyerName): void; onBack(): void }) {
   const { onMade, onBack } = props
-  // Generated once, so that a retry after a lost answer creates no second customer.
+  // Generated once, so that a retry after a lost response does not create a duplicate.
   const [username] = useState(newId)
   const [name, setName] = useState(props.name)
   const [email, setEmail] = useState('')
@@ -53,7 +53,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   function submit(event: FormEvent) {
     event.preventDefault()
     setChecked(true)
-    // Keys that were typed ahead must not answer the question about doubles, which the cashier has not seen yet.
+    // Type-ahead must not answer the duplicate warning before the cashier has seen it.
     if (isNamed && isAddress && isPhoneOrEmpty(phone))
       void keysWaitForForm(run().then(isDone => isDone && !isHeldUp.current))
   }

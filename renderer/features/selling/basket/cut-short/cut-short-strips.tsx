@@ -20,7 +20,7 @@ export function CutShortStrips({ isBrief }: { isBrief: boolean }) {
   const cutShort = useBaskets(state => state.cutShort)
   if (cutShort.length === 0) return null
   return (
-    // The height is limited, so that many strips still leave room to sell.
+    // Limit the height, so that there is room to sell however many strips there are.
     <div className={classes('shrink-0 overflow-y-auto', isBrief ? 'max-h-36' : 'max-h-2/5')}>
       {cutShort.map(one => (
         <Strip key={one.id} cutShort={one} isBrief={isBrief} />

@@ -22,8 +22,8 @@ const again = 'The order has not changed. Open it and try again.'
 
 onTheDay('2026-11-20')
 
-describe('of a sale that was not made', () => {
-  it('all the cash that was handed over goes back', () => {
+describe('for a sale that did not complete', () => {
+  it('returns all the cash that was handed over', () => {
     expect(ofSale(sale)).toEqual({
       about: ['2 tickets', 'The Big Céilí'],
       giveBack: ['Return €30.00'],
@@ -31,7 +31,7 @@ describe('of a sale that was not made', () => {
     })
   })
 
-  it('no card has paid anything', () => {
+  it('notes that no card was charged', () => {
     const paid = [
       { method: 'cash' as const, amountMinor: 10_00, tenderedMinor: 10_00 },
       { method: 'card' as const, amountMinor: 13_00 },
@@ -43,7 +43,7 @@ describe('of a sale that was not made', () => {
     })
   })
 
-  it('of which nothing was written down, the cashier knows what was paid', () => {
+  it('relies on the cashier to know what was paid if nothing was recorded', () => {
     expect(ofSale()).toEqual({
       about: [],
       giveBack: [],
@@ -52,10 +52,10 @@ describe('of a sale that was not made', () => {
   })
 })
 
-describe('of a step on an order', () => {
+describe('for a step on an order', () => {
   const refund = { action: 'refund', paid: [], back: [{ method: 'cash' as const, amountMinor: 14_00 }] }
 
-  it('that was not carried out, nothing is handed out', () => {
+  it('pays nothing out if the step did not complete', () => {
     expect(ofStep(false, refund)).toEqual({
       about: ['T02-000123', 'The Big Céilí'],
       giveBack: [],
@@ -63,14 +63,14 @@ describe('of a step on an order', () => {
     })
   })
 
-  it('that was not carried out, what was paid for it goes back', () => {
+  it('returns the payment if the step did not complete', () => {
     expect(ofStep(false, { action: 'exchange' })).toMatchObject({
       giveBack: ['Return €30.00'],
       notes: [again],
     })
   })
 
-  it('that was carried out, the refund and the change are handed out', () => {
+  it('pays out the refund and the change if the step completed', () => {
     const notes = ['Skip this if you have already handed it over.']
     expect(ofStep(true, refund)).toMatchObject({ giveBack: ['Return €14.00'], notes })
     expect(ofStep(true, { action: 'exchange' })).toMatchObject({ giveBack: ['Return €2.00'], notes })
@@ -81,7 +81,7 @@ describe('of a step on an order', () => {
     })
   })
 
-  it('whose card was charged before it, the answer to that card is still open', () => {
+  it('notes that a card payment taken before the step is still pending', () => {
     const paid = [{ method: 'card' as const, amountMinor: 5_00 }]
     expect(ofStep(false, { action: 'exchange', paid })).toMatchObject({
       giveBack: [],

@@ -8,7 +8,7 @@ import { moneyBackText } from '../money-back'
 export interface InterruptedSaleText {
   /** The order number or the ticket count, then the performances. */
   about: string[]
-  /** Money that goes to the customer now. */
+  /** Money to hand back to the customer now. */
   giveBack: string[]
   /** Further information and instructions. */
   notes: string[]
@@ -25,7 +25,7 @@ export function tellingOf(
     performanceName({ eventName, eventStart: eventStarts?.[n] }, timeZone),
   )
   const back = isDone ? owed(saleSummary) : handedOver(saleSummary)
-  // The screen may have shown the answer in the moment before the till stopped.
+  // The result may have been shown, and the money returned, just before the till stopped.
   const ifDone = back.length > 0 ? [text.unlessGiven] : []
   return {
     about: [number ?? text.tickets(tickets), ...events],
@@ -40,7 +40,7 @@ function giveBack({ method, amountMinor }: SaleSummaryPart, currency: string): s
     : moneyBackText(method, amountMinor, currency)
 }
 
-/** The cash that the customer handed over for a deal that was not made. */
+/** The cash that the customer handed over for a sale or step that did not complete. */
 function handedOver({ paid }: SaleSummary): SaleSummaryPart[] {
   return paid.flatMap(({ method, amountMinor, tenderedMinor = amountMinor }) =>
     method === 'cash' ? [{ method, amountMinor: tenderedMinor }] : [],
@@ -56,7 +56,7 @@ function owed({ paid, back }: SaleSummary): SaleSummaryPart[] {
   return changeMinor > 0 ? [...back, { method: 'cash', amountMinor: changeMinor }] : back
 }
 
-/** Notes on the cards and gift cards of a deal that was not made. */
+/** Notes about the cards and gift cards used in a sale or step that did not complete. */
 function untouched({ action, paid }: SaleSummary): string[] {
   const methods = new Set(paid.map(({ method }) => method))
   return [

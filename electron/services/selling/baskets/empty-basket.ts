@@ -5,8 +5,8 @@ import type { Seller } from '../seller'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBasket } from './open-basket'
 
-/** Makes empty baskets, each with a lease. The first step on a basket writes it to the cluster. */
-export function manualTicketBaskets(options: {
+/** Creates empty baskets, each with a lease. The first step on a basket writes it to the cluster. */
+export function emptyBaskets(options: {
   terminalId: string
   clock: Clock
   leases: HoldLeases

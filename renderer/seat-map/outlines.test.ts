@@ -14,7 +14,7 @@ const plan = planOf(
 )
 
 describe('outlinesOf', () => {
-  it('goes round the outermost seats of each section', () => {
+  it('encloses the outermost seats of each section', () => {
     const [first, second] = outlinesOf(plan)
     expect(first?.box).toEqual({ left: 0, right: 3, top: 0, bottom: 2 })
     expect(first?.points).toContainEqual([3, 1])
@@ -32,7 +32,7 @@ describe('outlinesOf', () => {
       }
     const [outline] = outlinesOf(planOf([{ areaId: 'c', section: curved }], []))
     expect(outline?.points).toContainEqual([0, 10])
-    // Under the arc's ends, beside its middle: inside of the box and outside of the shape.
+    // A point level with the arc's ends and in line with its middle is inside the bounding box but outside the shape.
     expect(outlineAt(outline ? [outline] : [], 0, 9.3, 0.5)).toBeUndefined()
     expect(outlineAt(outline ? [outline] : [], 0, 10.5, 0)).toBeDefined()
   })
@@ -41,7 +41,7 @@ describe('outlinesOf', () => {
 describe('outlineAt', () => {
   const outlines = outlinesOf(plan)
 
-  it('is the section a point is in, or the nearest one in reach', () => {
+  it('returns the section that contains a point, or the nearest one within reach', () => {
     expect(outlineAt(outlines, 1.5, 1, 0)?.area).toBe(0)
     expect(outlineAt(outlines, 1.5, 4, 3)?.area).toBe(0)
     expect(outlineAt(outlines, 1.5, 7, 3)?.area).toBe(1)

@@ -5,17 +5,17 @@ import type { BoundingBox, SeatPlan, SeatPlanRow } from '../seat-plan/plan'
 export interface SectionOutline {
   /** Index into `Plan.areas`. */
   area: number
-  /** Along the middles of its outermost seats, so a curved or tilted section is a curved or tilted shape. */
+  /** The outline runs through the centres of the outermost seats, so it follows a curved or tilted section. */
   points: readonly (readonly [x: number, y: number])[]
   box: BoundingBox
-  /** The position of its name: the middle seat of its middle row. */
+  /** The position of the section's name: the middle seat of its middle row. */
   x: number
   y: number
   /** The zone that most of its seats are in; index into `Plan.zones`. */
   zone: number
 }
 
-/** The most seats that one side of an outline passes through. */
+/** The maximum number of points on one side of an outline. */
 const pointsOnSide = 9
 
 /** The sections of a plan that have seats, in the order of its areas. */
@@ -53,7 +53,7 @@ function outlineOf(plan: SeatPlan, area: number, rows: readonly SeatPlanRow[]): 
   }
 }
 
-/** The first, the last, and some evenly between. */
+/** Picks the first seat, the last seat and some evenly spaced ones in between. */
 function sampled(seats: readonly number[]): number[] {
   const count = Math.min(seats.length, pointsOnSide)
   if (count < 2) return [...seats]

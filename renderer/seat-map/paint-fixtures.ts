@@ -12,7 +12,7 @@ interface FixtureStyle {
 
 /** The width of an aisle that is drawn as a line, in pitches. */
 const aisleWidth = 0.9
-/** From this pitch on (CSS pixels), doors, tables and other small things show their labels. */
+/** The minimum pitch, in CSS pixels, at which doors, tables and other small fixtures are labelled. */
 const smallLabelsFromPitch = 4
 
 /** Draws everything that is not a seat: aisles, standing areas, tables, stages and doors. */
@@ -74,7 +74,7 @@ function paintAisle(ctx: CanvasContext, scene: Scene, points: Corners) {
   else ctx.stroke()
 }
 
-/** Writes `lines` in the middle of a shape, the first in bold. Leaves out further lines that the shape has no room for. */
+/** Writes `lines` in the centre of a shape, the first in bold. Omits any later lines that do not fit. */
 function write(ctx: CanvasContext, scene: Scene, points: Corners, lines: readonly string[]) {
   const { camera, palette } = scene
   const box = boxAround(pointsOf(points))

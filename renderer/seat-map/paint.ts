@@ -5,9 +5,9 @@ import { paintFixtures } from './paint-fixtures'
 import { type CanvasContext, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
 import { leastPitch, type PlanLabel } from './section-names'
 
-/** The farthest a seat reaches from its middle, ring and turn included, in pitches. */
+/** How far a seat can extend from its centre, in pitches, including its ring and rotation. */
 const reach = 0.9
-/** From the middle of the longest name of a section to its end, in pitches. */
+/** Half the width of the longest section name, in pitches. */
 const longestWord = 8
 /** How many plain squares, detailed seats or labels to draw between checks of the frame's time budget. */
 const atOnce = { plain: 512, other: 96, words: 64 }
@@ -29,7 +29,7 @@ export function* paintPicture(ctx: CanvasContext, scene: Scene, size: Size): Gen
   if (pitchOf(scene) < leastPitch) yield* paintNamesOnSections(ctx, scene)
 }
 
-/** Where there is no room between the sections, each that is wide enough carries its name. */
+/** When there is no room between the sections, draws the name on each section that is wide enough. */
 function* paintNamesOnSections(
   ctx: CanvasContext,
   { plan, outlines, camera, palette }: Scene,

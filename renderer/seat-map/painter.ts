@@ -3,15 +3,15 @@ import { paintPicture, repaintSeats } from './paint'
 import { type SeatMapModel, type Scene, sectionsInstead } from './scene'
 
 /**
- * Draws a venue of any size. When the camera moves, the last picture is moved and scaled at once, while a new one is
- * drawn on a back canvas, a few milliseconds per frame.
+ * Draws a seating plan of any size. When the camera moves, the last picture is moved and scaled immediately, while a new
+ * one is drawn on a back canvas, a few milliseconds per frame.
  */
 export interface MapPainter {
-  /** Sets a new venue, theme, filter or size. */
+  /** Sets a new plan, theme, filter or size. */
   show(picture: SeatMapModel, size: Size): void
   /** Sets a new camera. */
   move(camera: Camera): void
-  /** Redraws the changed seats, at once if there are few. */
+  /** Redraws the changed seats, immediately if there are only a few. */
   refresh(): void
   close(): void
 }
@@ -25,7 +25,7 @@ const wholeFromChanges = 300
 
 interface Layer {
   canvas: HTMLCanvasElement
-  /** What is on the canvas, in the canvas's own pixels; undefined before the first time. */
+  /** The scene on the canvas, in canvas pixels; undefined until the first draw. */
   scene?: Scene
   size: Size
 }
@@ -35,11 +35,11 @@ interface Job {
   layer: Layer
   scene: Scene
   steps: Generator<void, void>
-  /** Seats that changed after they may have been drawn. */
+  /** Seats that changed during the job and may already have been drawn. */
   late: number[]
 }
 
-/** Draws into canvases of its own in `box`, and calls `onPainted` whenever a new picture is shown. */
+/** Creates its own canvases in `box`, and calls `onPainted` whenever a new picture is shown. */
 export function createMapPainter(box: HTMLElement, onPainted?: () => void): MapPainter {
   let [front, back] = [layerIn(box), layerIn(box)]
   let wanted: { picture: SeatMapModel; size: Size; camera: Camera } | undefined
@@ -132,7 +132,7 @@ export function createMapPainter(box: HTMLElement, onPainted?: () => void): MapP
   }
 }
 
-/** The same camera for a canvas that begins `beyond` pixels before the window. */
+/** Offsets the camera for a canvas that starts `beyond` pixels outside the window. */
 function cameraBeyond({ scale, left, top }: Camera): Camera {
   return { scale, left: left - beyond / scale, top: top - beyond / scale }
 }

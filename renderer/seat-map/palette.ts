@@ -1,7 +1,7 @@
 import { saleRanges } from '#shared/events/sale-ranges'
 import { holdColours } from '#shared/house-seats/rules'
 
-/** The colours of the map, read from the design tokens of the theme that is on. */
+/** The map's colours, read from the current theme's design tokens. */
 export interface Palette {
   surface: string
   ground: string
@@ -17,12 +17,12 @@ export interface Palette {
   standing: { fill: string; line: string }
   font: string
   zones: readonly { fill: string; line: string; on: string }[]
-  /** How early a place was sold, in the order of shared/events/sale-ranges. */
+  /** The colours for how early a place was sold, in the order of shared/events/sale-ranges. */
   early: readonly { fill: string; line: string }[]
   ours: { fill: string; ring: string; on: string }
   other: { fill: string; ring: string }
   block: { fill: string; line: string }
-  /** By the name of the colour. */
+  /** Keyed by colour name. */
   holds: Record<string, string>
   sold: string
 }

@@ -20,7 +20,7 @@ function led(areaId: string, slot: number, ...directions: ArrowDirection[]) {
 }
 
 describe('neighbour', () => {
-  it('goes along the row', () => {
+  it('moves along the row', () => {
     expect(led('left', 0, 'right')).toEqual([1, 0])
     expect(led('left', 1, 'left')).toEqual([0, 0])
   })
@@ -28,12 +28,12 @@ describe('neighbour', () => {
     expect(led('left', 2, 'right')).toEqual([6, 0])
     expect(led('right', 3, 'left')).toEqual([2, 1])
   })
-  it('goes from row to row, and from a section to the one behind it', () => {
+  it('moves from row to row, and from a section to the one behind it', () => {
     expect(led('left', 1, 'down')).toEqual([1, 1])
     expect(led('left', 1, 'down', 'down')).toEqual([1, 5])
     expect(led('balcony', 1, 'up')).toEqual([1, 1])
   })
-  it('stays where there is nothing in that direction', () => {
+  it('stays put if there is no seat in that direction', () => {
     expect(led('left', 0, 'left')).toEqual([0, 0])
     expect(led('left', 0, 'up')).toEqual([0, 0])
     expect(led('balcony', 4, 'down')).toEqual([4, 5])

@@ -12,7 +12,7 @@ const directions: Record<string, ArrowDirection | undefined> = {
   ArrowDown: 'down',
 }
 
-/** The seat that a key leads to from another one: an arrow, Home or End. Undefined for every other key. */
+/** The seat that an arrow key, Home or End moves to from `from`. Undefined for any other key. */
 export function walked(plan: SeatPlan, from: number, key: string): number | undefined {
   const { first, count } = rowOf(plan, from)
   if (key === 'Home') return first
@@ -22,8 +22,8 @@ export function walked(plan: SeatPlan, from: number, key: string): number | unde
 }
 
 /**
- * The seat an arrow key leads to: the neighbour in the row, else the nearest one in that direction. `up` is towards
- * the stage. Where there is none, the seat itself.
+ * The seat that an arrow key moves to: the neighbour in the row, or else the nearest seat in that direction. `up` is
+ * towards the stage. Returns `from` if there is no such seat.
  */
 export function neighbour(plan: SeatPlan, from: number, direction: ArrowDirection): number {
   const row = rowOf(plan, from)

@@ -7,15 +7,15 @@ import type { PlanLabel } from './section-names'
 
 export type CanvasContext = CanvasRenderingContext2D
 
-/** Reports which seats have changed their look. */
+/** Reports which seats have changed in appearance. */
 export interface SeatChanges {
-  /** Those that changed since this was last called. */
+  /** Returns the seats that have changed since the last call. */
   takeChanged(): number[]
   /** Calls `listener` after every change. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void
 }
 
-/** How seats are drawn. The counter shows who has them; a report shows when they were sold. */
+/** How seats are drawn. The counter shows their occupancy; a report shows when they were sold. */
 export interface SeatDrawing {
   /** Seats of one group look alike and are drawn together. Later groups are drawn on top. */
   groupCount: number
@@ -28,7 +28,7 @@ export interface SeatDrawing {
   changes?: SeatChanges
 }
 
-/** Everything needed to draw the venue, except the camera. */
+/** Everything needed to draw the seating plan, except the camera. */
 export interface SeatMapModel {
   plan: SeatPlan
   grid: GridIndex
@@ -43,17 +43,17 @@ export interface Scene extends SeatMapModel {
   camera: Camera
 }
 
-/** From one seat's middle to the next one's, in CSS pixels. */
+/** The distance between the centres of adjacent seats, in CSS pixels. */
 export function pitchOf({ plan, camera }: Pick<Scene, 'plan' | 'camera'>): number {
   return plan.pitch * camera.scale
 }
 
-/** A label's font size: half the pitch, but between `leastPx` and 1.6 times that. */
+/** A label's font size: half the pitch, clamped between `leastPx` and 1.6 times `leastPx`. */
 export function wordPx(scene: Pick<Scene, 'plan' | 'camera'>, leastPx: number): number {
   return Math.round(Math.min(leastPx * 1.6, Math.max(leastPx, pitchOf(scene) * 0.5)))
 }
 
-/** Pitch thresholds in CSS pixels. Below them, sections replace seats, seats are plain, and clicks hit no seat. */
+/** Pitch thresholds, in CSS pixels, below which sections replace seats, seats lose their detail, and seats cannot be clicked. */
 const sectionsBelowPx = 4
 const plainBelowPx = 6
 const clickableFromPx = 7
@@ -65,7 +65,7 @@ export function sectionsInstead(scene: Scene): SeatDrawing['drawSections'] {
   return pitchOf(scene) < sectionsBelowPx ? scene.drawing.drawSections : undefined
 }
 
-/** Whether seats are so small that turns, corners, lines and marks could not be seen. */
+/** Whether seats are too small for rotation, corners, outlines and marks to be visible. */
 export function isPlain(scene: Pick<Scene, 'plan' | 'camera'>): boolean {
   return pitchOf(scene) < plainBelowPx
 }

@@ -4,7 +4,7 @@ import { classes } from '../ui/classes'
 import { type Camera, toScreen } from './camera'
 import { type SeatWords, spoken } from './seat-words'
 
-/** The id of a seat's option in the document. */
+/** The DOM id of a seat's option element. */
 export const seatOptionId = (index: number) => `seat-${index}`
 
 export interface SeatOptionsProps {
@@ -14,7 +14,7 @@ export interface SeatOptionsProps {
   /** The seat with the keyboard cursor; undefined while the focus is elsewhere. */
   cursor: number | undefined
   describe: (index: number) => SeatWords
-  /** For maps that take seats: whether a seat is selected, and whether it is disabled. */
+  /** For maps with seat selection: whether a seat is selected, and whether it is disabled. */
   standing?: (index: number) => { isTaken: boolean; isOff: boolean }
 }
 
@@ -48,7 +48,7 @@ interface SeatOptionProps {
   transform: string
 }
 
-/** Memoized: a venue changes many times a second, but a single seat rarely does. */
+/** Memoized: the inventory changes many times a second, but a single seat rarely does. */
 const SeatOption = memo(function SeatOption(props: SeatOptionProps) {
   const { index, name, isTaken, isOff, isCursor, width, transform } = props
   return (

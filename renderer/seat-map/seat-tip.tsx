@@ -3,9 +3,9 @@ import { classes } from '../ui/classes'
 import { type Camera, type Size, toScreen } from './camera'
 import type { SeatWords } from './seat-words'
 
-/** The tip is kept this far from the sides of the map; CSS pixels. */
+/** The tooltip's minimum distance from the sides of the map, in CSS pixels. */
 const sideRoom = 120
-/** Below this distance from the top there is no room above a seat. */
+/** A seat closer than this to the top has no room for a tooltip above it. */
 const topRoom = 80
 
 /** The tooltip of the hovered seat. Screen readers get the same text from the seat's option. */

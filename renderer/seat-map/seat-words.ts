@@ -1,8 +1,8 @@
-/** A seat in words: which one, what it is, and who has it or what it costs. */
+/** A seat's description: its name, its type, and its holder or price. */
 export interface SeatWords {
   title: string
   state: string
-  /** It is kept for a lost sale, so not even a manager can free it. */
+  /** The seat is blocked for a lost sale, so not even a manager can release it. */
   isLocked?: boolean
   /** The till's name within `state`, to be emphasized. */
   till?: string

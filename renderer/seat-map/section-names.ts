@@ -6,18 +6,21 @@ import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
 
-/** From this pitch on (CSS pixels), a name is no higher than a row. Below it, the name keeps its size and needs more room. */
+/**
+ * At this pitch (CSS pixels) and above, a name is no taller than a row. Below it, the name stops shrinking and needs more
+ * room.
+ */
 export const roomyPitch = 11
 /** Below this pitch (CSS pixels), no names are drawn between the sections. */
 export const leastPitch = 4
-/** How wide and high a letter of a name is at `roomyPitch`, in pitches. */
+/** The width and height of one letter at `roomyPitch`, in pitches. */
 const letter = { width: 0.6, height: 1.1 }
-/** From the first row of a section to the foot of its name, in pitches: nearer first. */
+/** Candidate gaps between a section's first row and the bottom of its name, in pitches, smallest first. */
 const gaps = [0.95, 1.75, 2.55]
-/** From a seat's middle to its edge, in pitches. */
+/** The distance from a seat's centre to its edge, in pitches. */
 const seatHalf = 0.4
 
-/** The sections' names, each where it covers nothing. One that has no room at `homePitch` shows when zoomed in. */
+/** Positions each section's name so that it covers nothing. A name that does not fit at `homePitch` appears on zooming in. */
 export function sectionNames(
   plan: SeatPlan,
   grid: GridIndex,
@@ -45,7 +48,7 @@ export function sectionNames(
   return labels
 }
 
-/** The name with its level, and then the name alone. */
+/** The candidate labels: the name with its tier, then the name alone. */
 function namesOf({ name, about }: PlanArea): string[] {
   const level = typeof about.level === 'string' ? about.level : ''
   return folded(name).includes(folded(level))
@@ -53,7 +56,7 @@ function namesOf({ name, about }: PlanArea): string[] {
     : [`${named(name)} · ${catalogue.planText.level(named(level))}`, named(name)]
 }
 
-/** The few row letters, of thousands in a large venue, that a name near the ends of `row` could overlap. */
+/** Narrows the row letters (thousands in a large venue) to those that a name near the ends of `row` could overlap. */
 function lettersBeside(plan: SeatPlan, row: SeatPlanRow, letters: readonly PlanLabel[]): BoundingBox[] {
   const heights = ends(row).map(index => plan.y[index] ?? 0)
   const reach = 5 * plan.pitch
@@ -96,7 +99,7 @@ function between(values: Float32Array, index: number): number {
   return ((values[Math.floor(index)] ?? 0) + (values[Math.ceil(index)] ?? 0)) / 2
 }
 
-/** The most room that a label takes on the plan. */
+/** The largest box that a label can occupy on the plan. */
 export function labelBox(plan: SeatPlan, { kind, text, x, y, fromPitch }: PlanLabel): BoundingBox {
   const size = kind === 'row' ? plan.pitch : (plan.pitch * roomyPitch) / fromPitch
   const width = (kind === 'row' ? 0.5 : (text.length * letter.width) / 2) * size
@@ -125,6 +128,6 @@ export interface PlanLabel {
   y: number
   /** Index into `Plan.rows` or `Plan.areas`. */
   of: number
-  /** It is drawn from this pitch on, in CSS pixels. Below that, it would cover its neighbours. */
+  /** The minimum pitch at which the label is drawn, in CSS pixels. Below that, it would cover its neighbours. */
   fromPitch: number
 }

@@ -4,13 +4,13 @@ import { type CanvasContext, isPlain, pitchOf, type Scene } from './scene'
 
 /** A number up to this many times too wide for its seat is squeezed to fit. */
 const widestSqueeze = 1.4
-/** Corners are rounded by this part of the seat's width. */
+/** The corner radius, as a fraction of the seat's width. */
 const roundness = 0.28
 
-/** The size of a wheelchair place that stands on other seats, relative to theirs. */
+/** The relative size of a wheelchair space that is drawn over other seats. */
 const badgeSize = 0.72
 
-/** How a shape is drawn. Lengths in CSS pixels; `farOut` is its only colour where a seat is a plain square. */
+/** A shape's drawing style. Lengths are in CSS pixels. `farOut` is the only colour used when seats are plain squares. */
 export interface Ink {
   fill?: string | undefined
   line?: string | undefined
@@ -19,7 +19,7 @@ export interface Ink {
   farOut?: string
 }
 
-/** Traces a shape around each seat, turned with its row, into one path. Lengths in `trace` are in CSS pixels. */
+/** Traces a shape around each seat, rotated with its row, into a single path. Lengths in `trace` are in CSS pixels. */
 function shape(ctx: CanvasContext, scene: Scene, seats: readonly number[], trace: (pitch: number) => void) {
   const { plan, camera } = scene
   const pitch = pitchOf(scene)
@@ -72,7 +72,7 @@ export function square(ctx: CanvasContext, scene: Scene, seats: readonly number[
   ink(ctx, how)
 }
 
-/** As `square`, but round. */
+/** Like `square`, but round. */
 export function disc(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, how: Ink) {
   if (isPlain(scene)) return plainSquare(ctx, scene, seats, half, how.farOut ?? how.fill ?? '')
   shape(ctx, scene, seats, pitch => {
@@ -125,7 +125,7 @@ export function slash(ctx: CanvasContext, scene: Scene, seats: readonly number[]
   ink(ctx, { line, width: 1.6 })
 }
 
-/** The hands of a clock at three. */
+/** Draws clock hands at three o'clock. */
 export function clockHands(
   ctx: CanvasContext,
   scene: Scene,

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import type { MapViewport } from './map-view'
 
-/** A rectangle of the window that is being drawn, in pixels from the map's corner. */
+/** The selection rectangle being dragged, in pixels from the map's corner. */
 export interface Frame {
   left: number
   top: number
@@ -14,16 +14,16 @@ export interface GestureHandlers {
   onFrame?(frame: Frame | undefined): void
   /** The pointer was released, completing the rectangle. */
   onFramed?(frame: Frame): void
-  /** A long press asks for the details at this point, in window pixels. Lifting the finger is not a click. */
+  /** Called on a long press, to show details for this point (in window pixels). No click follows when the finger is lifted. */
   onRest?(point: { clientX: number; clientY: number }): void
   /**
-   * Asked when the main button or a finger begins to drag from `start`. If it gives no drag, the map pans. A map that
-   * has this handler also pans with the right button.
+   * Called when a primary-button or touch drag begins at `start`. If it returns undefined, the map pans. A map with this
+   * handler can also be panned with the right button.
    */
   dragFrom?(start: PointerPosition, event: PointerEvent): Drag | undefined
 }
 
-/** What a drag does instead of panning. Points are in pixels from the map's corner. */
+/** Handlers for a drag that does something other than pan. Points are in pixels from the map's corner. */
 export interface Drag {
   move(to: PointerPosition): void
   drop(at: PointerPosition): void
@@ -39,7 +39,7 @@ interface PointerPosition {
 const slack = { mouse: 4, touch: 12 }
 /** A touch that lasts this long is a long press. */
 const restMs = 450
-/** One notch of a wheel makes the venue a fifth larger; a pinch on a touch pad sends many small ones. */
+/** One wheel notch zooms in by a fifth. A touchpad pinch sends many small deltas. */
 const zoomPerPixel = { wheel: 0.0018, pinch: 0.012 }
 
 /**
@@ -176,10 +176,10 @@ function listen(box: HTMLElement, view: MapViewport, handlers: () => GestureHand
   box.addEventListener('pointerup', onUp, { signal })
   box.addEventListener('pointercancel', onUp, { signal })
   box.addEventListener('wheel', onWheel, { signal, passive: false })
-  // A long press shows the seat's tip and the right button may pan, so suppress the context menu.
+  // A long press shows the seat's tooltip and the right button may pan, so suppress the context menu.
   const hasMenu = () => resting === undefined && !handlers().dragFrom
   box.addEventListener('contextmenu', event => hasMenu() || event.preventDefault(), { signal })
-  // The end of a drag is no click.
+  // Suppress the click that ends a drag.
   box.addEventListener('click', event => wasMoved && event.stopPropagation(), { signal, capture: true })
   // Escape cancels the drag and does nothing else.
   window.addEventListener(

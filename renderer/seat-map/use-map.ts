@@ -22,11 +22,11 @@ export interface MapOptions<Layout extends MapLayout> {
   plan: SeatPlan
   grid: GridIndex
   drawing: SeatDrawing
-  /** Fits the whole venue into the available size. Passing a different function recomputes the layout. */
+  /** Fits the whole plan into the available size. Passing a different function recomputes the layout. */
   layOut: (size: Size) => Layout
 }
 
-/** The camera for the whole venue, and anything else that depends on the available size. */
+/** The camera that shows the whole plan, and anything else that depends on the available size. */
 export interface MapLayout {
   camera: Camera
   /** How far the map can be zoomed out and panned, if that is further than `camera`. */
@@ -37,18 +37,18 @@ export interface SeatMapCanvas<Layout extends MapLayout> {
   boxRef: RefObject<HTMLDivElement | null>
   /** The overlay for elements positioned on the plan. It moves with the camera until it is rendered again. */
   overRef: RefObject<HTMLDivElement | null>
-  /** Undefined until the room for the map is known. */
+  /** Undefined until the map's size is known. */
   view: MapViewport | undefined
-  /** Where the camera came to rest. */
+  /** The camera's position when it last stopped moving. */
   camera: Camera | undefined
   layout: Layout | undefined
   size: Size
   outlines: readonly SectionOutline[]
-  /** What is drawn; undefined until the colours are known. */
+  /** The picture being drawn; undefined until the palette is loaded. */
   picture: SeatMapModel | undefined
 }
 
-/** Draws a venue into `boxRef`, and follows its size, the theme, its seats and the camera. */
+/** Draws a seating plan into `boxRef`, and redraws it when the size, theme, seats or camera change. */
 export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): SeatMapCanvas<Layout> {
   const { plan, grid, drawing, layOut } = options
   const boxRef = useRef<HTMLDivElement>(null)
@@ -80,7 +80,7 @@ export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): S
   return { boxRef, overRef, view, camera, layout, size, outlines, picture }
 }
 
-/** Paints `picture` into `boxRef` as `view` sees it. @param onPainted must not change; called when a picture is shown */
+/** Paints `picture` into `boxRef` using `view`. @param onPainted called when a picture is shown; must be stable */
 export function usePainter(
   boxRef: RefObject<HTMLElement | null>,
   view: MapViewport | undefined,
@@ -110,7 +110,7 @@ export function usePainter(
 
 const never = () => () => {}
 
-/** The view of a venue; undefined until the map's size is known. */
+/** The view of a seating plan; undefined until the map's size is known. */
 function useView(plan: SeatPlan, layout: MapLayout | undefined, size: Size): MapViewport | undefined {
   const { camera: home, widest } = layout ?? {}
   const [view, setView] = useState<MapViewport>()
@@ -143,7 +143,7 @@ function useSize(ref: RefObject<HTMLElement | null>): Size {
   return size
 }
 
-/** The colours of the map; read again, and with that drawn again, when the theme changes or the font arrives. */
+/** The map's colours. They are read again, which triggers a redraw, when the theme changes or the font loads. */
 function usePalette(ref: RefObject<HTMLElement | null>): Palette | undefined {
   const [palette, setPalette] = useState<Palette>()
   useEffect(() => {

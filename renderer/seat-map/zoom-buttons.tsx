@@ -11,7 +11,7 @@ export interface ZoomActs {
 
 const icon = { size: 16, strokeWidth: 2, 'aria-hidden': true } as const
 
-/** In the map's corner one above the other, or side by side in a row of their own. */
+/** Whether the buttons are stacked in the map's corner or side by side in their own row. */
 export type ZoomPlace = 'corner' | 'row'
 
 const places: Record<ZoomPlace, string> = {

@@ -6,9 +6,9 @@ interface SeatCoordinates {
   y: Float32Array
 }
 
-/** Seats of a hall's plan are never drawn smaller than this, so that two that stand too close do not shrink all. */
+/** The minimum pitch for a hall's plan, so that two seats placed too close together do not shrink all the others. */
 const leastPitch = 0.7
-/** The room for a section's name above a plan that begins with seats. */
+/** The space left for a section's name when a plan has seats at the very top. */
 const nameRoom = 2
 
 /** The box around all seat centres and `shapes`. */
@@ -26,7 +26,7 @@ export function boundsOf({ x, y }: SeatCoordinates, shapes: readonly { points: C
   return { left, top: hasNameRoom ? Math.min(top, ends(y)[0] - nameRoom) : top, right, bottom }
 }
 
-/** The smallest and the largest of all `values`. Not `Math.min`, which takes ten times as long for so many. */
+/** The minimum and maximum of all `values`. Avoids `Math.min`, which is ten times slower on this many values. */
 function ends(...values: Float32Array[]): [least: number, most: number] {
   let [least, most] = [Infinity, -Infinity]
   for (const some of values) {
@@ -38,7 +38,7 @@ function ends(...values: Float32Array[]): [least: number, most: number] {
   return [least, most]
 }
 
-/** The smallest step between neighbours of a row, so that no two seats overlap. */
+/** The smallest distance between adjacent seats in a row, so that no two seats overlap. */
 export function pitchOf(rows: readonly (readonly Seat[])[], isOneWide: boolean): number {
   let squared = Infinity
   for (const seats of rows) {

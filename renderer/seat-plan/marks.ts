@@ -1,12 +1,12 @@
 import { distance, type Point } from '#shared/halls/seating-blocks'
 import type { Seat } from '#shared/halls/venue'
 
-/** What a manager has noted about a seat. */
+/** The attributes that a manager has set on a seat. */
 export type SeatMarks = Readonly<Pick<Seat, 'door' | 'viewNote' | 'grade' | 'insteadOf' | 'heldFor'>>
 
 export const noMarks: SeatMarks = {}
 
-/** A list that keeps equal marks once. Its first entry is `noMarks`. */
+/** A deduplicated list of marks. Its first entry is `noMarks`. */
 export function createMarkList() {
   const all = [noMarks]
   const known = new Map<string, number>()
@@ -20,11 +20,11 @@ export function createMarkList() {
   return { all, indexOf }
 }
 
-/** Seats that are nearer than this would cover each other. In seat widths, like `badgeAhead`. */
+/** Seats closer than this would overlap. In seat widths, like `badgeAhead`. */
 const coveredBelow = 0.8
 const badgeAhead = 0.55
 
-/** Where a wheelchair place is drawn that stands on a seat of `row` which it replaces. Undefined for other seats. */
+/** Where to draw a wheelchair space that overlaps a seat it replaces in `row`. Undefined for other seats. */
 export function badgeOf(seat: Seat, row: readonly Seat[], turn: number): Point | undefined {
   const { insteadOf, x, y } = seat
   if (!insteadOf) return undefined

@@ -14,7 +14,7 @@ const areas = [
 const labelsOf = (plan: SeatPlan) => Array.from({ length: plan.count }, (_, index) => labelOf(plan, index))
 
 describe('planOf', () => {
-  it('finds every seat again by its area and slot', () => {
+  it('finds every seat by its area and slot', () => {
     const plan = planOf(areas, [])
     expect(plan.count).toBe(7)
     const seat = seatAt(plan, { areaId: 'r', slot: 1 })
@@ -35,13 +35,13 @@ describe('planOf', () => {
     expect(seatAt(plan, { areaId: 'elsewhere', slot: 0 })).toBeUndefined()
   })
 
-  it('stands the seats of a row from left to right though they are numbered from right to left', () => {
+  it('orders a row’s seats from left to right even if they are numbered from right to left', () => {
     const mirrored = hallSection({ sectionId: 'mirrored', rows: [3], at: [0, 0] })
     for (const seat of mirrored.rows[0]?.seats ?? []) seat.x = -seat.x
     expect(labelsOf(planOf([{ areaId: 'm', section: mirrored }], []))).toEqual(['3', '2', '1'])
   })
 
-  it('turns seats with their row', () => {
+  it('rotates seats with their row', () => {
     const tilted = hallSection({ sectionId: 'tilted', rows: [3], at: [0, 0] })
     for (const seat of tilted.rows[0]?.seats ?? []) seat.y = seat.x
     const plan = planOf([{ areaId: 't', section: tilted }], [])
@@ -49,7 +49,7 @@ describe('planOf', () => {
     expect(plan.pitch).toBeCloseTo(Math.SQRT2)
   })
 
-  it('keeps the seats of a curved row at the side of a venue in their order', () => {
+  it('preserves the seat order of a curved row at the side of an auditorium', () => {
     const side = hallSection({ sectionId: 'side', rows: [9], at: [0, 0] })
     for (const [place, seat] of (side.rows[0]?.seats ?? []).entries()) {
       const angle = (place - 4) / 10
@@ -61,11 +61,11 @@ describe('planOf', () => {
     expect(angleOf(plan, 4)).toBeCloseTo(Math.PI / 2, 3)
   })
 
-  it('bounds the stage too', () => {
+  it('includes the stage in the bounds', () => {
     expect(planOf(areas, [hallStage]).bounds).toEqual({ left: 0, top: -4, right: 11, bottom: 1 })
   })
 
-  it('is an empty plan for a venue without seats', () => {
+  it('returns an empty plan for a venue without seats', () => {
     expect(planOf([], [])).toMatchObject({
       count: 0,
       bounds: { left: 0, top: 0, right: 0, bottom: 0 },
@@ -95,19 +95,19 @@ describe('a section from a hall’s plan', () => {
   }
   const at = (...points: number[][]) => points.map(([x = 0, y = 0]) => ({ x, y }))
 
-  it('keeps a U-shaped row in its order, from its left end', () => {
+  it('preserves the order of a U-shaped row, starting at its left end', () => {
     const { plan } = planned([at([2, 0], [2, 1], [2, 2], [1, 2], [0, 2], [0, 1], [0, 0])])
     expect(labelsOf(plan).join('')).toBe('7654321')
   })
 
-  it('turns the seats at the corners of a long table with their side', () => {
+  it('aligns the corner seats of a long table with their side', () => {
     const { plan } = planned([at([0, 0], [1, 0], [1, 2.3], [0, 2.3])], true)
     expect([0, 1, 2, 3].map(index => Math.sin(angleOf(plan, index)))).toEqual(
       Array(4).fill(expect.closeTo(0)),
     )
   })
 
-  it('draws a wheelchair place before the seat that it stands on, and gives back all marks and its true position', () => {
+  it('draws a wheelchair space in front of the seat it overlaps, and preserves all marks and its true position', () => {
     const place = { kind: 'wheelchair', insteadOf: [0], door: '2' } satisfies Partial<Seat>
     const { plan, section } = planned([
       [{ grade: 1 }, place, { x: 1, viewNote: 'Pillar', heldFor: 'press' }, { x: 2 }],
@@ -117,16 +117,16 @@ describe('a section from a hall’s plan', () => {
     expect(plan.areas.map(area => sectionOf(plan, area))).toEqual([section])
   })
 
-  it('draws seats neither tiny nor huge, however two of them stand', () => {
+  it('draws seats at a sensible size, however close or far apart two of them are', () => {
     expect([0.1, 9].map(x => planned([at([0], [x])]).plan.pitch)).toEqual([0.7, 1])
   })
 
-  it('tells the rows and marks of 60,000 seats apart', () => {
+  it('keeps the rows and marks of 60,000 seats distinct', () => {
     const { plan } = planned(Array.from({ length: 60_000 }, (_, y) => [{ y: y / 10, door: String(y) }]))
     expect([rowOf(plan, 59_999).first, marksOf(plan, 59_999).door]).toEqual([59_999, '59999'])
   })
 
-  it('bounds standing areas and fixtures, and draws a stage once', () => {
+  it('includes standing areas and fixtures in the bounds, and draws a stage only once', () => {
     const fixtures = [{ fixtureId: 'stage', kind: 'stage' as const, label: '', points: hallStage.points }]
     const standing = [{ areaId: 's', name: 'Bar', capacity: 9, points: [[30, 40]] as [number, number][] }]
     expect(planOf(areas, [hallStage], { fixtures, standing })).toMatchObject({

@@ -22,7 +22,7 @@ export interface SeatPlanRow {
   area: number
   first: number
   count: number
-  /** The seats stand around a table. */
+  /** Whether the seats are arranged around a table. */
   isTable?: boolean
 }
 
@@ -55,26 +55,26 @@ export interface SeatPlan {
   /** Index into `labelNames`: many rows share the same few labels. */
   label: Indexes
   labelNames: string[]
-  /** The slot of the wheelchair place that a seat is beside, by seat index: few have one. */
+  /** Maps a companion seat's index to the slot of its wheelchair space. Few seats have an entry. */
   companions: Map<number, number>
   /** Index into `marks`: most seats have none, or the same as their neighbours. Read it with `marksOf`. */
   mark: Indexes
   marks: readonly SeatMarks[]
   /**
-   * The true position of each wheelchair place that stands on seats which it replaces. It is drawn small, and its `x`
-   * and `y` lie before those seats, so that all of them can be seen and clicked.
+   * The true position of each wheelchair space that overlaps the seats it replaces. The space is drawn smaller, with its
+   * `x` and `y` in front of those seats, so that all of them can be seen and clicked.
    */
   badges: Map<number, Point>
   zones: string[]
   rows: SeatPlanRow[]
   areas: PlanArea[]
   stages: readonly Stage[]
-  /** What is drawn besides seats and `stages`. */
+  /** Shapes to draw in addition to seats and `stages`. */
   fixtures: readonly Fixture[]
   standing: readonly StandingArea[]
   /** The bounding box of all seat centres and shapes. */
   bounds: BoundingBox
-  /** From one seat's middle to the next one's in its row: how large a seat can be drawn. */
+  /** The distance between the centres of adjacent seats in a row, which limits how large a seat can be drawn. */
   pitch: number
 }
 
@@ -85,7 +85,7 @@ const turnsPerRadian = 10_000
 
 export const seatKinds: readonly SeatKind[] = seatKind.options
 
-/** Builds the plan of a venue from the terminal's feed. Its `areas` are those with numbered seats. */
+/** Builds the plan from the inventory in the terminal's feed. The plan's `areas` are those with numbered seats. */
 export function planOfInventory(
   inventory: Pick<Inventory, 'areas' | 'stages' | 'fixtures' | 'standing'>,
 ): SeatPlan {
@@ -137,7 +137,7 @@ export function planOf(
   return plan
 }
 
-/** What is collected while a plan is laid out. */
+/** The lists built up while a plan is laid out. */
 interface SeatPlanLists {
   labels: Map<string, number>
   marks: ReturnType<typeof createMarkList>
@@ -208,17 +208,17 @@ function zoneIndex(plan: SeatPlan, zone: string): number {
   return known >= 0 ? known : plan.zones.push(zone) - 1
 }
 
-/** How far a seat is turned with its row, in radians. */
+/** A seat's rotation, in radians. */
 export function angleOf(plan: SeatPlan, index: number): number {
   return (plan.turn[index] ?? 0) / turnsPerRadian
 }
 
-/** What is printed as a seat's number. */
+/** The seat number as it is printed. */
 export function labelOf(plan: SeatPlan, index: number): string {
   return plan.labelNames[plan.label[index] ?? -1] ?? ''
 }
 
-/** What a manager has noted about a seat. `insteadOf` lists slots of the seat's area. */
+/** The attributes that a manager has set on a seat. `insteadOf` lists slots in the seat's area. */
 export function marksOf(plan: SeatPlan, index: number): SeatMarks {
   return plan.marks[plan.mark[index] ?? 0] ?? noMarks
 }

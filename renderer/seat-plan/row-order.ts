@@ -2,17 +2,20 @@ import { runsBackwards } from '#shared/halls/edits/geometry'
 import { distance } from '#shared/halls/seating-blocks'
 import type { Seat, Section } from '#shared/halls/venue'
 
-/** Whether the section comes from a hall's plan. Then its seats are 1 wide, and are listed as they stand. */
+/** Whether the section comes from a hall's plan. If so, its seats are one unit wide and listed in physical order. */
 export const isPlanned = (section: Omit<Section, 'rows'>): boolean => section.areaId !== undefined
 
-/** A row's seats in the order in which they stand, beginning at its left end. */
+/** A row's seats in physical order, starting at its left end. */
 export function inRowOrder(section: Section, { seats, isTable }: Section['rows'][number]): readonly Seat[] {
   if (!isPlanned(section)) return fromLeft(seats)
   const [first, last] = [seats[0], seats.at(-1)]
   return !isTable && first && last && runsBackwards(first, last) ? seats.toReversed() : seats
 }
 
-/** Sorts a row's seats from left to right; a vertical row, as at the side of a round venue, from top to bottom. */
+/**
+ * Sorts a row's seats from left to right. A vertical row, such as one at the side of a round auditorium, is sorted from
+ * top to bottom.
+ */
 function fromLeft(seats: readonly Seat[]): readonly Seat[] {
   const angle = directionOf(seats)
   const [across, down] = [Math.cos(angle), Math.sin(angle)]
@@ -24,9 +27,7 @@ function fromLeft(seats: readonly Seat[]): readonly Seat[] {
   return isSorted ? seats : [...seats].sort((a, b) => along(a) - along(b))
 }
 
-/**
- * Which way a row goes, in radians: the axis its seats are spread along most (principal component of two coordinates).
- */
+/** A row's direction in radians: the principal axis of its seats' positions. */
 function directionOf(seats: readonly Seat[]): number {
   let [x, y] = [0, 0]
   for (const seat of seats) {
@@ -44,12 +45,12 @@ function directionOf(seats: readonly Seat[]): number {
   return axis < 1e-6 - Math.PI / 2 ? axis + Math.PI : axis
 }
 
-/** A neighbour that is this many times further away than the other one stands beyond an aisle or a corner. */
+/** If one neighbour is this many times further away than the other, it is across an aisle or around a corner. */
 const beyondFrom = 1.6
 
 /**
- * A seat is turned like the line from its left neighbour to its right one: a curved row needs no angles of its own.
- * Around a table, the last seat is the first one's neighbour.
+ * A seat is aligned with the line between its two neighbours, so a curved row needs no stored angles. Around a table, the
+ * first and last seats are neighbours.
  */
 export function turnAt(seats: readonly Seat[], place: number, isTable = false): number {
   const seat = seats[place]

@@ -3,7 +3,7 @@ import type { Section } from '#shared/halls/venue'
 import { planOf } from './plan'
 import { sectionOf } from './section'
 
-it('gives the sections of a plan as they were told', () => {
+it('unpacks a plan’s sections exactly as they were provided', () => {
   const about = { venueId: 'v', version: 3, stageId: 'stage' }
   const stalls: Section = {
     ...about,

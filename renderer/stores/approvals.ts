@@ -10,7 +10,7 @@ import { useDrawers } from './drawers'
 import { untilNextTry } from './next-try'
 import { useSession, useUser } from './session'
 
-/** Caches the approvers, so that the next form has them at once. `last` approved last and is the default. */
+/** Caches the approvers, so that the next form can show them immediately. `last` is the most recent approver and the default. */
 const useApprovers = create<{ approvers?: readonly Approver[]; last?: string }>(() => ({}))
 
 /** Whether the signed-in user needs a supervisor's approval for `step`. */
@@ -21,11 +21,11 @@ export function needsApproval(step: StepName, given?: ApprovalFacts): boolean {
 }
 
 /**
- * Gets a supervisor's approval within a form, when the user's own role is not enough.
+ * Gets supervisor approval within a form, when the user's own role is not sufficient.
  * @param step the step that the form requests
  * @param given what the step gives away, if the need for approval depends on that
  * @returns `fields` for `ApprovalFields`, and `approve`, which resolves to the approval to send with the step
- *   (undefined if none is needed) or rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`.
+ * (undefined if none is needed) or rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`.
  */
 export function useSupervisor(step: StepName, given?: ApprovalFacts) {
   const user = useUser()
@@ -56,7 +56,7 @@ export function useSupervisor(step: StepName, given?: ApprovalFacts) {
 
   return {
     isNeeded,
-    /** What must still be typed. */
+    /** The input that is still missing. */
     missing: isNeeded && !isTyped ? asked : undefined,
     fields: { approvers, mayBeAlone, value: by, onValue: setTyped },
     /** @param about the order or basket that the approval is for */

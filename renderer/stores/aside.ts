@@ -3,7 +3,7 @@ import type { BasketSummary } from '#shared/selling/baskets-contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
-/** Baskets that were put aside at any till, oldest first. `openUntil` is their deadline. */
+/** The baskets parked at any till, oldest first. `openUntil` is their deadline. */
 export const useAside = create<{ baskets: readonly BasketSummary[] }>(() => ({ baskets: [] }))
 
 export const followAside = () =>

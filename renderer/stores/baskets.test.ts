@@ -6,7 +6,7 @@ import { basketsById } from './baskets'
 const line = (slot: number, priceMinor: number) => ({ slot, priceMinor }) as TicketLine
 const basket = (...lines: TicketLine[]) => ({ basketId: 'b', deadlineInMs: 0, lines }) as unknown as Basket
 
-it('keeps the tickets of a basket that are as they were, and takes those that are not', () => {
+it('reuses the objects of a basket’s unchanged tickets, and replaces the changed ones', () => {
   const before = basketsById([basket(line(1, 10), line(2, 10))], 0, new Map())
   const after = basketsById([basket(line(1, 10), line(2, 5), line(3, 10))], 0, before)
   const [first, second, third] = after.get('b')?.lines ?? []

@@ -10,15 +10,15 @@ export interface DisplayedBasket extends Basket {
   deadlineAt: number
 }
 
-/** This terminal's open baskets, in every one of its windows. */
+/** This terminal's open baskets, across all its windows. */
 export interface BasketsState {
   known: boolean
   byId: ReadonlyMap<string, DisplayedBasket>
-  /** Completed sales that the terminal recovered at its restart. Listed until the next sale. */
+  /** Completed sales that the terminal recovered when it restarted. Listed until the next sale. */
   recovered: readonly SaleReceipt[]
-  /** Other sales and steps that the terminal's stop interrupted. Listed until a cashier has read them. */
+  /** Other sales and steps that were interrupted when the terminal stopped. Listed until a cashier has read them. */
   cutShort: readonly CutShort[]
-  /** Orders that wait for a card device's result, whichever window began them. */
+  /** Orders awaiting a card device's result, whichever window started them. */
   paying: readonly Order[]
 }
 
@@ -38,8 +38,8 @@ export const followBaskets = () =>
   )
 
 /**
- * Indexes the `baskets` received at `now` by id. Unchanged tickets keep their object from `before`: the feed sends the
- * whole basket at every click, and only changed lines should render.
+ * Indexes the `baskets` received at `now` by id. Unchanged tickets reuse their object from `before`, because the feed
+ * sends the whole basket on every click and only changed lines should re-render.
  */
 export function basketsById(
   baskets: readonly Basket[],

@@ -5,22 +5,22 @@ import type { Order } from '#shared/orders/order'
 import { drivesCards } from './card-terminal'
 
 export interface CardRefund extends RefundByHand {
-  /** The till has restarted since, so somebody may have keyed it in already. */
+  /** The refund predates the till's last restart, so it may already have been keyed in. */
   isFromBefore?: boolean | undefined
-  /** The id of the step that confirms it. */
+  /** The id of the step that confirms the refund. */
   operationId: string
 }
 
 const storageName = 'ticketcd.card-refunds'
 const memory: Storage | undefined = globalThis.sessionStorage
 
-/** The card refunds that this window's steps have made due, the oldest first. */
+/** The card refunds due as a result of this window's steps, oldest first. */
 export const useCardRefunds = create<{ refunds: readonly CardRefund[] }>(() => ({
   refunds: JSON.parse(memory?.getItem(storageName) ?? '[]'),
 }))
 useCardRefunds.subscribe(({ refunds }) => memory?.setItem(storageName, JSON.stringify(refunds)))
 
-/** Adds a reminder, or gives one its new sum. */
+/** Adds a reminder, or updates the amount of an existing one. */
 export function remindOf(refund: RefundByHand & Pick<CardRefund, 'isFromBefore'>): void {
   useCardRefunds.setState(({ refunds }) => ({
     refunds: [...refunds.filter(other => other.only !== refund.only), { ...refund, operationId: newId() }],

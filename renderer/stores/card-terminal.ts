@@ -4,7 +4,7 @@ import { terminal } from '../transport'
 import { followInto } from './follow-states'
 import { useTerminal } from './terminal'
 
-/** What the card terminal that this till drives is doing, and what is left to do. */
+/** The current activity and outstanding work of the card terminal that this till controls. */
 export const useCardDesk = create<CardDesk>(() => ({ owed: [], unprinted: 0 }))
 
 export const followCardDesk = () =>
@@ -17,5 +17,5 @@ export const followCardDesk = () =>
 /** Asks the terminal to stop a task. The task's outcome shows whether it did. */
 export const abortCardTask = (taskId: string) => void terminal.cardTerminal.abort({ taskId }).catch(() => {})
 
-/** Whether this till drives its card terminal. It then sends money back itself, and nobody must key that in. */
+/** Whether this till controls its card terminal. If so, it sends refunds automatically, and they must not be keyed in by hand. */
 export const drivesCards = (): boolean => useTerminal.getState().welcome?.cardDevice === 'driven'

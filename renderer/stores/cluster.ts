@@ -3,10 +3,10 @@ import type { ClusterHealth, ClusterTask, NodePoint } from '#shared/cluster/cont
 import { isCallFailure, terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The cluster as this terminal sees it, followed while it is shown. */
+/** This terminal's view of the cluster, kept up to date while it is on screen. */
 export interface ClusterStore {
   health: ClusterHealth | undefined
-  /** The last hour of each node, by its name. */
+  /** The last hour of history, by node name. */
   history: ReadonlyMap<string, readonly NodePoint[]>
 }
 
@@ -45,7 +45,7 @@ async function refreshHistory(signal: AbortSignal): Promise<void> {
     const { nodes } = await terminal.cluster.history(undefined, { signal })
     useCluster.setState({ history: new Map(nodes.map(({ name, points }) => [name, points])) })
   } catch (error) {
-    // Without the history, the curves start now. The health feed reports the problem.
+    // If the history cannot be loaded, the charts start from now. The health feed reports the problem.
     if (!isCallFailure(error) && !signal.aborted) throw error
   }
 }

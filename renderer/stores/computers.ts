@@ -3,13 +3,13 @@ import type { Topology } from '#shared/computers/topology'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The page that repairs a standstill is open, before or after a manager's password. */
+/** Whether the outage repair page is open and, if so, whether a manager's password has unlocked it. */
 type Repair = 'locked' | 'unlocked' | null
 
-// For this tab, since a change of language reloads the page.
+// Kept in session storage, because changing the language reloads the page.
 const storageName = 'ticketcd.repair'
 
-/** The venue's computers, known also while nobody is signed in and before the till has started. */
+/** The venue's topology. Available even when no user is signed in, and before the till has started. */
 export const useComputers = create<{ topology?: Topology; repair: Repair }>(() => ({
   repair: JSON.parse(sessionStorage.getItem(storageName) ?? 'null'),
 }))

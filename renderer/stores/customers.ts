@@ -13,7 +13,7 @@ const pauseMs = 100
 const mostShown = 6
 
 /**
- * Searches customers as the user types, and drops answers to earlier texts.
+ * Searches customers as the user types, and discards stale responses.
  * @returns the latest result (undefined before the first), and the latest search's failure
  */
 export function useCustomers(text: string): { found: CustomersFound | undefined; failure: unknown } {

@@ -1,7 +1,7 @@
 import { useUser } from './session'
 import { useTerminal } from './terminal'
 
-/** The password that the signed-in user began with, if this is a demo and they are one of its people. */
+/** The signed-in user's initial password, if this is a demo and they are one of the demo users. */
 export function useDemoPassword(): string | undefined {
   const username = useUser()?.username
   return useTerminal(({ welcome }) => welcome?.demoUsers.find(user => user.username === username)?.password)

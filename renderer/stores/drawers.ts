@@ -3,7 +3,7 @@ import type { DrawersState } from '#shared/drawers/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The venue's drawers; undefined until the terminal has told them. */
+/** The venue's cash drawers; undefined until the terminal has sent them. */
 export const useDrawers = create<DrawersState | undefined>(() => undefined)
 
 export function followDrawers(): () => void {
@@ -18,7 +18,7 @@ export function followDrawers(): () => void {
   }
 }
 
-/** A form of the drawer at the counter. `go` sends the sale or the step again that waits for the shift. */
+/** A cash drawer prompt at the counter. `go` resends the sale or step that is waiting for a shift. */
 export type DrawerQuestion = { is: 'shift'; go?(): void; isStep?: true } | { is: 'no-sale' } | { is: 'paper' }
 
 export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }>(() => ({
@@ -28,14 +28,20 @@ export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }
 export const askAtCounter = (question: DrawerQuestion | undefined): void =>
   useDrawerQuestion.setState({ question })
 
-/** At a till that joined after a restore, asks for the last numbers on paper. @returns whether they must come first */
+/**
+ * At a till that joined after a restore, asks for the last numbers on its printed documents. @returns whether they must
+ * be entered first
+ */
 export function asksPaperFirst(): boolean {
   const isDue = useDrawers.getState()?.asksOwnPaperOf !== undefined
   if (isDue) askAtCounter({ is: 'paper' })
   return isDue
 }
 
-/** Asks for the shift that a step on an order lacks. @returns whether a tray went in, so that the step can be sent again */
+/**
+ * Asks the user to start the shift that an order step needs. @returns whether a tray was inserted, so that the step can
+ * be retried
+ */
 export function askForShift(): Promise<boolean> {
   return new Promise(resolve => {
     askAtCounter({ is: 'shift', isStep: true, go: () => resolve(true) })
@@ -46,7 +52,7 @@ export function askForShift(): Promise<boolean> {
   })
 }
 
-/** An act that the palette has asked for. The page of the user's drawer begins it when it opens. */
+/** An action requested from the command palette. The user's cash drawer page starts it when it opens. */
 export const useDrawerRequest = create<{
   act?: 'open' | 'count' | 'spot' | 'cashIn' | 'cashOut' | 'interim' | undefined
 }>(() => ({}))

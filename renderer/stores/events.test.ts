@@ -24,16 +24,16 @@ const afternoon = summary('a', '2026-11-20T15:00:00.000Z')
 const late = summary('c', '2026-11-20T22:30:00.000Z')
 
 describe('the list of events', () => {
-  it('is in the order of the starts', () => {
+  it('is sorted by start time', () => {
     expect(eventsOf([late, evening, afternoon]).ids).toEqual(['a', 'b', 'c'])
   })
 
-  it('is in the order of names where events start together', () => {
+  it('is sorted by name when events start at the same time', () => {
     const same = (id: string, name: string) => ({ ...summary(id, evening.start), name })
     expect(eventsOf([same('1', 'Zebra'), same('2', 'Ärger'), same('3', 'Baum')]).ids).toEqual(['2', '3', '1'])
   })
 
-  it('keeps its order, as the same list, when only availability changes', () => {
+  it('keeps the same list object when only availability changes', () => {
     const before = eventsOf([evening, afternoon])
     const after = withEvents(before, [{ ...evening, left: 3 }], [])
     expect(after.byId.get('b')?.left).toBe(3)
@@ -41,7 +41,7 @@ describe('the list of events', () => {
     expect(after.ids).toBe(before.ids)
   })
 
-  it('moves an event whose start was edited, takes new ones in and lets ended ones go', () => {
+  it('moves a rescheduled event, adds new events and removes ended ones', () => {
     const before = eventsOf([evening, afternoon])
     const after = withEvents(
       before,

@@ -19,7 +19,7 @@ export const useEvents = create<EventsState>(() => noEvents)
 
 export const inOrder = <Row>({ ids, byId }: EventsState<Row>): Row[] => ids.flatMap(id => byId.get(id) ?? [])
 
-/** One event of the list, as a hook; undefined when it has ended or was never there. */
+/** A hook that returns one event from the list; undefined if the event has ended or is unknown. */
 export const useEvent = (eventId: string | undefined): EventSummary | undefined =>
   useEvents(state => (eventId === undefined ? undefined : state.byId.get(eventId)))
 
@@ -31,12 +31,12 @@ export function followEvents(): () => void {
   )
   return () => {
     stop()
-    // The rows stay for the basket that the next user takes over, but the counter waits for new ones.
+    // Keep the rows for the basket that the next user takes over, but make the counter wait for fresh ones.
     useEvents.setState({ known: false })
   }
 }
 
-/** The list as anybody may see it, as a hook that follows it. */
+/** A hook that subscribes to the public list of events. */
 export function useProgramme(): EventsState<AnnouncedEvent> {
   const [state, setState] = useState<EventsState<AnnouncedEvent>>(noEvents)
   useEffect(
@@ -50,12 +50,12 @@ export function useProgramme(): EventsState<AnnouncedEvent> {
   return state
 }
 
-/** The shortest time between two updates of the list: nobody reads faster. */
+/** The minimum time between list updates. Faster updates could not be read anyway. */
 const pictureMs = 200
 
 type RowChanges<Row> = { changed: readonly Row[]; removed: readonly string[] }
 
-/** The feed resends an event at each of its sales, so updates are batched. */
+/** The feed resends an event on every sale, so updates are batched. */
 function followList<Row extends AnnouncedEvent>(
   open: FeedOptions<{ events: readonly Row[] }, RowChanges<Row>>['open'],
   update: (next: (state: EventsState<Row>) => EventsState<Row>) => void,

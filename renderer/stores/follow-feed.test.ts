@@ -12,7 +12,7 @@ afterEach(() => {
   for (const close of closers.splice(0)) close()
 })
 
-/** A page that follows `selling.baskets` of a terminal which serves it as `script` says. */
+/** Sets up a page that follows `selling.baskets` on a terminal whose responses come from `script`. */
 async function followed(script: Script) {
   const asked: (FeedPosition | undefined)[] = []
   const memory = memoryTerminal({
@@ -78,7 +78,7 @@ const whileListening = (signal: AbortSignal | undefined) =>
   new Promise<void>(resolve => signal?.addEventListener('abort', () => resolve()))
 
 describe('a followed feed', () => {
-  it('gives the snapshot, then the changes', async () => {
+  it('delivers the snapshot, then the changes', async () => {
     const { until } = await followed(async function* (_, signal) {
       yield snapshot(7)
       yield change(8)
@@ -88,7 +88,7 @@ describe('a followed feed', () => {
     expect(await until(3)).toEqual(['snapshot 7', 'change 8', 'change 9'])
   })
 
-  it('goes on from its last revision after the connection broke', async () => {
+  it('resumes from its last revision after a disconnection', async () => {
     const { until, memory, asked } = await followed(async function* (times, signal) {
       if (times === 1) yield* [snapshot(7), change(8)]
       else yield change(12)
@@ -100,7 +100,7 @@ describe('a followed feed', () => {
     expect(asked).toEqual([undefined, { epoch: 'a', revision: 8 }])
   })
 
-  it('begins anew where the terminal says so, and goes on from there', async () => {
+  it('restarts when the terminal sends a new snapshot, and continues from there', async () => {
     const { until, memory, asked } = await followed(async function* (times, signal) {
       yield times === 2 ? snapshot(3, 'b') : snapshot(7)
       await whileListening(signal)
@@ -113,7 +113,7 @@ describe('a followed feed', () => {
     expect(asked).toEqual([undefined, { epoch: 'a', revision: 7 }, { epoch: 'b', revision: 3 }])
   })
 
-  it('asks again after a refusal that passes by itself, and after an end without a reason', async () => {
+  it('retries after a temporary refusal, and after the stream ends unexpectedly', async () => {
     const { until, asked } = await followed(async function* (times, signal) {
       if (times === 1) throw new ORPCError('STARTING', { data: {} })
       yield snapshot(times)
@@ -123,7 +123,7 @@ describe('a followed feed', () => {
     expect(asked).toEqual([undefined, undefined, { epoch: 'a', revision: 2 }])
   })
 
-  it('ends with a refusal that asking again cannot change', async () => {
+  it('ends on a permanent refusal', async () => {
     const { until, asked } = await followed(async function* () {
       yield snapshot(7)
       throw new ORPCError('NOT_FOUND', { data: { what: 'event', id: 'e1' } })
@@ -132,7 +132,7 @@ describe('a followed feed', () => {
     expect(asked).toHaveLength(1)
   })
 
-  it('tells the terminal when it is stopped, and gives nothing more', async () => {
+  it('notifies the terminal when it is stopped, and delivers nothing more', async () => {
     let ended = () => {}
     const end = new Promise<void>(resolve => {
       ended = resolve

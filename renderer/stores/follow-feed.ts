@@ -1,7 +1,7 @@
 import { isRefusal, type Refusal, type RefusalCode } from '#shared/contract/refusals'
 import { Disconnected, isCallFailure, pause, TerminalFault, useConnection } from '../transport'
 
-/** One message of a feed of the contract. */
+/** One message in a feed defined by the contract. */
 export type FeedMessage<S, C> =
   | { kind: 'snapshot'; epoch: string; revision: number; value: S }
   | { kind: 'change'; revision: number; value: C }
@@ -13,7 +13,7 @@ export interface FeedPosition {
 }
 
 export interface FeedOptions<S, C> {
-  /** Subscribes, from `resume` on when there is one. */
+  /** Subscribes, starting from `resume` if it is given. */
   open(resume: FeedPosition | undefined, signal: AbortSignal): Promise<AsyncIterable<FeedMessage<S, C>>>
   onSnapshot(value: S, revision: number): void
   onChange(value: C, revision: number): void

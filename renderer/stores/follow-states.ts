@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand'
 import { allOf, type FeedMessage, followFeed } from './follow-feed'
 import { feedRefused } from './session'
 
-/** Follows a feed that always sends the whole state, and so needs no resuming. @returns a function that stops it. */
+/** Follows a feed that always sends the full state, so there is nothing to resume. @returns a function that stops it. */
 export function followStates<T>(
   open: (signal: AbortSignal) => Promise<AsyncIterable<T>>,
   onState: (state: T) => void,
@@ -19,7 +19,7 @@ async function* snapshots<T>(states: AsyncIterable<T>): AsyncGenerator<FeedMessa
   for await (const value of states) yield { kind: 'snapshot', epoch: '', revision: 0, value }
 }
 
-/** Writes a feed of whole states into `store`. Stopping it empties the store. */
+/** Writes a full-state feed into `store`. Stopping the feed resets the store. */
 export function followInto<Told, State>(
   store: StoreApi<State>,
   open: (signal: AbortSignal) => Promise<AsyncIterable<FeedMessage<Told, Told>>>,

@@ -38,8 +38,8 @@ const inventory: Inventory = {
   areas: [area('floor', '..h.', { 2: 'T02' }), area('gallery', '....')],
 }
 
-describe('a venue after a change', () => {
-  it('says why a place is blocked, and forgets it when it is free', () => {
+describe('an inventory after a change', () => {
+  it('records why a place is blocked, and clears the reason when it is released', () => {
     const why = { kind: 'press' as const, reason: 'Reviewers' }
     const blocked = withInventoryChange(inventory, { slots: { floor: [[1, 'b', why]] } })
     expect(blocked.areas[0]).toMatchObject({ states: '.bh.', blocks: { 1: why } })
@@ -47,7 +47,7 @@ describe('a venue after a change', () => {
     expect(free.areas[0]).toMatchObject({ states: '..h.', blocks: {} })
   })
 
-  it('shows who took a place, and forgets the holder of one that was sold or freed', () => {
+  it('shows who holds a place, and clears the holder when it is sold or released', () => {
     const after = withInventoryChange(inventory, {
       slots: {
         floor: [
@@ -61,14 +61,14 @@ describe('a venue after a change', () => {
     expect(inventory.areas[0]?.holders).toEqual({ 2: 'T02' })
   })
 
-  it('leaves what did not change as the same object', () => {
+  it('reuses the objects that did not change', () => {
     const after = withInventoryChange(inventory, { slots: { floor: [[0, 'h', 'T03']] } })
     expect(after.areas[1]).toBe(inventory.areas[1])
     expect(after.ticketTypes).toBe(inventory.ticketTypes)
     expect(after.event).toBe(inventory.event)
   })
 
-  it('puts an edited ticket type in its place and a new one where its rank says', () => {
+  it('replaces an edited ticket type in place, and inserts a new one by rank', () => {
     const after = withInventoryChange(inventory, {
       ticketTypes: [ticketType('blue', 2, 3_600), ticketType('pink', 1, 3_000)],
     })
@@ -79,14 +79,14 @@ describe('a venue after a change', () => {
     ])
   })
 
-  it('takes over an edited event', () => {
+  it('picks up an edited event', () => {
     const after = withInventoryChange(inventory, { event: { ...inventory.event, status: 'cancelled' } })
     expect(after.event.status).toBe('cancelled')
   })
 })
 
-describe('several changes of a venue together', () => {
-  it('make the same venue as one after another', () => {
+describe('merged inventory changes', () => {
+  it('give the same inventory as applying them one by one', () => {
     const changes: InventoryChange[] = [
       { slots: { floor: [[0, 'h', 'T03']], gallery: [[1, 'b']] } },
       { ticketTypes: [ticketType('pink', 1, 3_000)] },

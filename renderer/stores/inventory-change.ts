@@ -19,7 +19,7 @@ export function changesTogether(changes: readonly InventoryChange[]): InventoryC
   return all
 }
 
-/** Applies a change to `house`. Unchanged areas stay the same objects. */
+/** Applies a change to `inventory`. Unchanged areas keep their object identity. */
 export function withInventoryChange<H extends Inventory>(inventory: H, change: InventoryChange): H {
   const { slots } = change
   const areas = slots

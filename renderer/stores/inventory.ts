@@ -7,22 +7,22 @@ import { followFeed } from './follow-feed'
 import { changesTogether, withInventoryChange } from './inventory-change'
 import { feedRefused } from './session'
 
-/** The venue of the one event that is on the screen. */
+/** The inventory of the event currently on screen. */
 export type InventoryState =
   | { status: 'none' }
   | { status: 'loading'; eventId: string }
   | { status: 'shown'; eventId: string; inventory: PlannedInventory; revision: number }
   | { status: 'not-found'; eventId: string }
 
-/** A venue with its seat positions: `plan` is built from the sections of its areas. */
+/** An inventory with its seat positions: `plan` is built from the sections of its areas. */
 export type PlannedInventory = Inventory & { plan: SeatPlan }
 
 export const useInventory = create<InventoryState>(() => ({ status: 'none' }))
 
-/** The parts of a venue that do not change when places are taken or freed. */
+/** The parts of an inventory that do not change when places are claimed or released. */
 export type InventoryFacts = Pick<Inventory, 'event' | 'stages' | 'zones' | 'ticketTypes' | 'priceTypes'>
 
-/** The venue on the screen without its places, as a hook; undefined while there is none. */
+/** A hook that returns the displayed inventory without its places; undefined if none is displayed. */
 export function useInventoryFacts(): InventoryFacts | undefined {
   return useInventory(
     useShallow(state => {
@@ -35,7 +35,7 @@ export function useInventoryFacts(): InventoryFacts | undefined {
 
 const noAreas: Inventory['areas'] = []
 
-/** The current areas of the venue on the screen, with their slot states; empty while there is no venue. */
+/** The displayed inventory's current areas, with their slot states; empty if none is displayed. */
 export function areasNow(): Inventory['areas'] {
   const state = useInventory.getState()
   return state.status === 'shown' ? state.inventory.areas : noAreas
@@ -43,7 +43,7 @@ export function areasNow(): Inventory['areas'] {
 
 const noPlan = planOf([], [])
 
-/** The seat plan of the venue on the screen, as a hook. Sales do not change the object. */
+/** A hook that returns the displayed inventory's seating plan. Sales do not change the object. */
 export function useSeatPlan(): SeatPlan {
   return useInventory(state => (state.status === 'shown' ? state.inventory.plan : noPlan))
 }
@@ -53,10 +53,10 @@ let stop: (() => void) | undefined
 /** Changes that have not been applied to the store yet. */
 let waiting: { change: InventoryChange; revision: number }[] = []
 let takenInAt = 0
-/** A change that arrives this long (two frames) after the previous update is applied at once. */
+/** A change that arrives more than this long (two frames) after the previous update is applied immediately. */
 const alongMs = 33
 
-/** Puts the venue of `eventId` on the screen and follows it, instead of the one before; undefined: none. */
+/** Displays and follows the inventory of `eventId`, replacing the previous one. Pass undefined to show none. */
 export function showInventory(eventId: string | undefined): void {
   const state = useInventory.getState()
   if (eventId === undefined ? state.status === 'none' : state.status !== 'none' && state.eventId === eventId)
@@ -74,14 +74,15 @@ export function showInventory(eventId: string | undefined): void {
     onSnapshot: (inventory, revision) => {
       waiting = []
       const plan = planOfInventory(inventory)
-      // Free the sections' JSON, which the plan replaces: the feed's reader keeps this message until the next one.
+      // Free the sections' JSON now that the plan replaces it, because the feed's reader retains this message until the
+      // next one.
       for (const area of inventory.areas) area.sectionJson = undefined
       useInventory.setState({ status: 'shown', eventId, inventory: { ...inventory, plan }, revision }, true)
     },
     onChange: (change, revision) => {
       waiting.push({ change, revision })
       if (waiting.length > 1) return
-      // Apply an isolated change at once, and batch a burst once per frame.
+      // Apply an isolated change immediately, and batch a burst once per frame.
       if (performance.now() - takenInAt > alongMs) takeIn()
       else nextFrame(takeIn)
     },
@@ -92,7 +93,7 @@ export function showInventory(eventId: string | undefined): void {
   })
 }
 
-/** Applies all waiting changes in one update, so a thousand changes a second cause only sixty redraws. */
+/** Applies all pending changes in one update, so a thousand changes a second cause only sixty redraws. */
 function takeIn() {
   takenInAt = performance.now()
   const taken = waiting

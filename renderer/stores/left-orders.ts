@@ -4,7 +4,7 @@ import { terminal } from '../transport'
 import { allOf } from './follow-feed'
 import { followStates } from './follow-states'
 
-/** The orders that the kiosks have left to the counter. */
+/** The orders that the kiosks have referred to the counter. */
 export const useLeftOrders = create<{ orders: LeftOrder[] }>(() => ({ orders: [] }))
 
 /** @returns a function that stops following */

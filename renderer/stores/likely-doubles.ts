@@ -7,8 +7,8 @@ import { pause } from '../transport/waiting'
 const pauseMs = 200
 
 /**
- * Looks for customers who may be the one that is being typed.
- * @returns those found last, and `areAllShown`, which looks once more: a form saves only if that finds nobody new
+ * Looks for possible duplicates of the customer being entered.
+ * @returns the latest matches, and `areAllShown`, which searches again. A form saves only if that finds no new match
  */
 export function useLikelyDoubles({ name, email, phone }: Record<'name' | 'email' | 'phone', string>) {
   const [doubles, setDoubles] = useState<readonly BuyerName[]>([])
@@ -22,7 +22,8 @@ export function useLikelyDoubles({ name, email, phone }: Record<'name' | 'email'
       const areKnown = customers.every(({ username }) => shown.current.has(username))
       for (const { username } of customers) shown.current.add(username)
       setDoubles(customers)
-      // Saving will be refused for an address that is taken, and the refusal says more than the list.
+      // If the email address is already in use, saving will be refused, and the refusal is more informative than the
+      // list.
       return (
         areKnown ||
         customers.some(one => one.email?.toLowerCase() === withPlainDomain(email.trim()).toLowerCase())
@@ -35,7 +36,7 @@ export function useLikelyDoubles({ name, email, phone }: Record<'name' | 'email'
     const { signal } = asking
     void pause(pauseMs, signal)
       .then(() => signal.aborted || areAllShown(signal))
-      // Saving asks again, and then says what is wrong.
+      // Saving repeats the search and reports any error.
       .catch(() => {})
     return () => asking.abort()
   }, [areAllShown])

@@ -5,7 +5,7 @@ import { isCallFailure, terminal } from '../transport'
 import { allOf } from './follow-feed'
 import { followStates } from './follow-states'
 
-/** The notifications of whoever is signed in. */
+/** The signed-in user's notifications. */
 export const useInbox = create<Inbox>(() => ({ notifications: [] }))
 
 /** @returns a function that stops following, and empties the store. */
@@ -25,7 +25,7 @@ export async function markRead(notifications: readonly Notification[]): Promise<
   try {
     await terminal.notifications.markRead({ notificationIds })
   } catch (failure) {
-    // They stay unread, which the line shows.
+    // The notifications stay unread, which is visible in the list.
     if (!isCallFailure(failure)) throw failure
   }
 }

@@ -3,7 +3,7 @@ import type { PrintStatus } from '#shared/paper/contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
-/** This terminal's printer and what it prints. */
+/** The state of this terminal's printer and its print jobs. */
 export type PrintState = { known: false } | ({ known: true } & PrintStatus)
 
 export const usePaper = create<PrintState>(() => ({ known: false }))

@@ -1,13 +1,13 @@
 import { create } from 'zustand'
 
-/** How far the guided restore is: with `name` a backup is chosen, and with `restoreId` its restore has begun. */
+/** The progress of the guided restore. `name` is set once a backup is chosen, and `restoreId` once the restore has started. */
 export interface Guide {
   folder?: string | undefined
   name?: string
   restoreId?: string
 }
 
-// For this tab, so that a reload does not lose a restore that is running.
+// Kept in session storage, so that a reload does not lose track of a running restore.
 const storageName = 'ticketcd.restore'
 
 /** `null` while the guide is closed. */

@@ -3,10 +3,10 @@ import type { SecondCashierState } from '#shared/demo/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The demo's second cashier, followed while her switch is shown. */
+/** The state of the demo's second cashier, kept up to date while its toggle is on screen. */
 export const useSecondCashier = create<SecondCashierState | undefined>(() => undefined)
 
-/** @param eventInView she sells this event more often than others */
+/** @param eventInView the event that the second cashier sells most often */
 export const followSecondCashier = (eventInView: string | undefined): (() => void) =>
   followStates(
     signal => terminal.secondCashier.state({ eventInView }, { signal }),

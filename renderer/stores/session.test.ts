@@ -41,8 +41,8 @@ async function reconnect(
   return { session: useSession.getState(), times }
 }
 
-describe('a session, on a new connection', () => {
-  it('goes on with the token that was kept', async () => {
+describe('a session on a new connection', () => {
+  it('resumes with the stored token', async () => {
     kept.set(tokenName, 'one')
     const { session } = await reconnect(async token => ({
       token,
@@ -51,12 +51,12 @@ describe('a session, on a new connection', () => {
     expect(session).toEqual({ status: 'signed-in', user: { ...user, name: 'Mira of one' } })
   })
 
-  it('is nobody’s, without asking, when no token was kept', async () => {
+  it('is signed out, without calling the terminal, when no token is stored', async () => {
     const { session, times } = await reconnect(async token => ({ token, user }))
     expect({ session, times }).toEqual({ session: { status: 'signed-out' }, times: 0 })
   })
 
-  it('is over, and its token forgotten, when the terminal does not know it any more', async () => {
+  it('ends and discards its token when the terminal no longer recognises it', async () => {
     kept.set(tokenName, 'old')
     const { session } = await reconnect(async () => {
       throw new ORPCError('NOT_SIGNED_IN', { data: {} })

@@ -6,8 +6,8 @@ import { Disconnected, terminal } from '../transport'
 import { createTryIds } from './try-ids'
 
 /**
- * Who is signed in. `unknown` until the terminal has said whether an earlier session is still valid. `why` is set when
- * the terminal ended the session.
+ * The sign-in state. `unknown` until the terminal has confirmed whether an earlier session is still valid. `why` is set
+ * if the terminal ended the session.
  */
 export type SessionState =
   | { status: 'unknown' }
@@ -16,11 +16,11 @@ export type SessionState =
 
 export const useSession = create<SessionState>(() => ({ status: 'unknown' }))
 
-/** The user who is signed in, as a hook. */
+/** A hook that returns the signed-in user. */
 export const useUser = (): SessionUser | undefined =>
   useSession(state => (state.status === 'signed-in' ? state.user : undefined))
 
-// For this tab only, so that a reload does not sign anybody out.
+// Kept in this tab's session storage, so that a reload does not sign the user out.
 const storageName = 'ticketcd.session'
 
 export const sessionToken = (): string | null => sessionStorage.getItem(storageName)
@@ -30,17 +30,17 @@ export async function signIn(username: string, password: string): Promise<void> 
   begin(await terminal.session.signIn({ username, password }))
 }
 
-/** Another cashier takes this window over. @throws the refusals of the contract's `session.takeOver` */
+/** Switches this window to another cashier. @throws the refusals of the contract's `session.takeOver` */
 export async function takeOver(username: string, pin: string): Promise<void> {
   const session = await terminal.session.takeOver({ username, pin })
-  // All that followed the old session ends with it.
+  // End the old session first, which also stops its subscriptions.
   forgetSession()
   begin(session)
 }
 
 const setUps = createTryIds()
 
-/** Makes the first admin of an empty cluster and signs them in. The new venue takes no cash without a shift. */
+/** Creates the first admin in an empty cluster and signs them in. The new venue requires an open shift to take cash. */
 export async function setUp(input: { username: string; name: string; password: string }): Promise<void> {
   begin(await terminal.session.setUp({ operationId: setUps.idFor(input), ...input, needsShifts: true }))
   setUps.done()
@@ -75,13 +75,13 @@ function forgetSession(why?: SessionEnd): void {
   useSession.setState({ status: 'signed-out', ...(why && { why }) }, true)
 }
 
-/** Applies the terminal's update on the session: the user's current data, or why the session ended. */
+/** Applies a session update from the terminal: either the user's current details or the reason the session ended. */
 export function sessionStands(standing: SessionStatus): void {
   if (standing.is === 'over') forgetSession(standing.why)
   else useSession.setState({ status: 'signed-in', user: standing.user }, true)
 }
 
-/** Handles a refused feed. `NOT_SIGNED_IN` means that the session has ended, even if this page did not know. */
+/** Handles a refused feed. `NOT_SIGNED_IN` means that the session has ended, even if this page was never notified. */
 export function feedRefused(refusal: Refusal): void {
   if (refusal.code === 'NOT_SIGNED_IN') forgetSession()
   else reportError(refusal)

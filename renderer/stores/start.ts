@@ -6,10 +6,10 @@ import { followStates } from './follow-states'
 import { resumeSession, sessionStands, useSession } from './session'
 import { followStatus, refreshWelcomeUntilKnown, useTerminal } from './terminal'
 
-/** Begins to follow what a role needs. @returns the functions that stop it */
+/** Subscribes to the feeds that a role needs. @returns the functions that unsubscribe */
 type FeedsFor = (role: Role) => (() => void)[]
 
-/** Opens the connection and keeps every store fed, for the life of the page. */
+/** Opens the connection and keeps every store up to date for the life of the page. */
 export function startStores(feedsFor: FeedsFor): void {
   followStatus()
   if (!trainingId) followComputers()

@@ -13,7 +13,7 @@ export interface TerminalState {
 
 export const useTerminal = create<TerminalState>(() => ({ status: undefined, welcome: undefined }))
 
-/** The IANA zone of the venue, in which every date and time is shown; the computer's own until it is known. */
+/** The venue's IANA time zone, used for all displayed dates and times. Falls back to the computer's zone until it is known. */
 export const useTimeZone = (): string => useTerminal(state => state.welcome?.timeZone ?? ownTimeZone)
 
 /** The venue's time zone, outside React. */
@@ -35,7 +35,7 @@ export async function refreshWelcome(): Promise<void> {
   useTerminal.setState({ welcome: await terminal.system.welcome() })
 }
 
-/** The sign-in waits for this at the end of every start. */
+/** Short, because it delays the sign-in screen on every start-up. */
 const retryMs = 80
 
 /** Retries while the terminal is starting. Gives up when disconnected: the next connection fetches it again. */

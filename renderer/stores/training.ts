@@ -5,10 +5,13 @@ import { isCallFailure, terminal } from '../transport'
 import { reloadInto } from '../transport/training-memory'
 import { resumeSession, sessionToken } from './session'
 
-/** `isOver`: the till no longer has this page's training, as after a restart. */
+/** `isOver`: this page's training session no longer exists on the till, for example after a restart. */
 export const useTraining = create(() => ({ isOver: false }))
 
-/** The first calls on each connection of a page in a training. No other call gets through unless it has joined. */
+/**
+ * The first calls on each connection in training mode. No other call gets through until the page has joined the training
+ * session.
+ */
 export async function joinTraining(client: TerminalClient, trainingId: string): Promise<void> {
   try {
     await client.training.join({ trainingId, token: sessionToken() ?? '' })
@@ -20,7 +23,7 @@ export async function joinTraining(client: TerminalClient, trainingId: string): 
   await resumeSession(client)
 }
 
-/** Goes back to the real venue, even if the till does not answer. */
+/** Returns to the real venue, even if the till is unreachable. */
 export async function leaveTraining(): Promise<void> {
   try {
     await terminal.training.leave()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createTryIds } from './try-ids'
 
-it('gives every try at one thing the same id, until it is done or another thing is asked for', () => {
+it('reuses the id for every retry of a request, until it succeeds or a different request is made', () => {
   const ids = createTryIds()
   const first = ids.idFor({ amountMinor: 500 })
   expect(ids.idFor({ amountMinor: 500 })).toBe(first)

@@ -17,10 +17,10 @@ export function createTryIds() {
     done(): void {
       last = undefined
     },
-    /** Sends `wish` under its id as `operationId`. */
-    async send<TicketRequest extends object, Answer>(
-      call: (step: TicketRequest & { operationId: string }) => Promise<Answer>,
-      request: TicketRequest,
+    /** Sends `request` with its id as `operationId`. */
+    async send<Request extends object, Answer>(
+      call: (step: Request & { operationId: string }) => Promise<Answer>,
+      request: Request,
     ): Promise<Answer> {
       const answer = await call({ operationId: ids.idFor(request), ...request })
       ids.done()

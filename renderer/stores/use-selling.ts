@@ -3,12 +3,15 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { type ConnectionState, useConnection } from '../transport'
 import { useTerminal } from './terminal'
 
-/** Whether this till can sell now. If not: why, and since when if that is known (an instant or epoch milliseconds). */
+/**
+ * Whether this till can sell now. If it cannot, includes the reason and, if known, since when (an instant or epoch
+ * milliseconds).
+ */
 export type SellingStatus =
   | { is: 'possible' }
   | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number | undefined }
 
-/** Whether selling is possible, as a hook. */
+/** A hook that returns whether selling is possible. */
 export function useSelling(): SellingStatus {
   const connection = useConnection()
   const status = useTerminal(state => state.status)

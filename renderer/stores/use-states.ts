@@ -3,7 +3,7 @@ import { asFailedRead } from '../transport/failures'
 import { followStates } from './follow-states'
 
 /**
- * Follows a feed of whole states about one thing. While the feed fails, its last state stays, beside the failure.
+ * Follows a full-state feed for one id. While the feed is failing, returns its last state along with the failure.
  * @param open must be stable between renders
  */
 export function useStates<T>(

@@ -3,14 +3,14 @@ import type { Section, Stage } from '#shared/halls/venue'
 
 interface HallSection {
   sectionId: string
-  /** Seats of each row, nearest to the stage first. */
+  /** The number of seats in each row, starting nearest the stage. */
   rows: readonly number[]
   /** The position of the first seat in the first row. */
   at: readonly [x: number, y: number]
   zone?: string
 }
 
-/** A section on a plain grid: rows `A`, `B`… one apart, seats `1`, `2`… one apart, slots counted through. */
+/** A section on a unit grid, with rows `A`, `B`…, seats `1`, `2`… and consecutively numbered slots. */
 export function hallSection({ sectionId, rows, at: [x, y], zone = 'A' }: HallSection): Section {
   let slot = 0
   return {
@@ -32,7 +32,7 @@ export function hallSection({ sectionId, rows, at: [x, y], zone = 'A' }: HallSec
   }
 }
 
-/** `section` as an area of a venue, with who has its slots (`states`: shared/selling/occupancy). */
+/** `section` as an inventory area, with the occupancy of its slots (for `states`, see shared/selling/occupancy). */
 export function hallArea(section: Section, states?: string): InventoryArea & { section: Section } {
   const capacity = section.rows.reduce((sum, row) => sum + row.seats.length, 0)
   return {

@@ -3,14 +3,14 @@ import { RPCHandler } from '@orpc/server/message-port'
 import type { OpenLine } from '../transport/line'
 import { lineOver } from '../transport/message-port'
 
-/** A terminal in the memory of a test: real RPC over real message ports, whose lines can be cut. */
+/** An in-memory terminal for tests. It uses real RPC over real message ports, and its connections can be cut. */
 export interface MemoryTerminal {
   open: OpenLine
-  /** How many lines were opened so far. */
+  /** The number of connections opened so far. */
   readonly opened: number
-  /** Breaks the line that is open now, from the terminal's side. */
+  /** Breaks the current connection from the terminal's side. */
   cut(): void
-  /** While false, no line can be opened. */
+  /** While false, connection attempts fail. */
   reachable: boolean
 }
 

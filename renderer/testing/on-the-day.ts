@@ -1,6 +1,6 @@
 import { beforeEach, vi } from 'vitest'
 
-/** Sets the clock for each test of the calling file. A date has its year only when it is far from today. */
+/** Sets the clock for each test in the calling file, because dates include the year only when they are far from today. */
 export function onTheDay(day: string): void {
   beforeEach(() => {
     vi.setSystemTime(day)

@@ -41,7 +41,7 @@ export function scriptedSelling() {
         wake()
       })
 
-  /** The next call that was not taken yet; it must be a `step`. */
+  /** Takes the next unhandled call, which must be a call to `step`. */
   const next = async <S extends ScriptedStep>(step: S): Promise<ScriptedCall<S>> => {
     if (untaken.length === 0) await new Promise<void>(resolve => (wake = resolve))
     const call = untaken.shift()
@@ -65,7 +65,7 @@ export function scriptedSelling() {
   return { selling, calls, next }
 }
 
-/** Lets the page act on an answer before the test looks. */
+/** Lets the page handle a response before the test makes its assertions. */
 async function then(act: () => void) {
   act()
   await settled()
@@ -125,7 +125,7 @@ export function receiptOf(orderId: string, totalMinor: number, tenderedMinor: nu
   }
 }
 
-/** Adds `outcomes` to the options of a till's part. They use the options' `orders` and the given `wait`. */
+/** Adds `outcomes` to the options for one part of a till, built from the options' `orders` and the given `wait`. */
 export function withOutcomes<Options extends object>(
   options: Omit<Options, 'outcomes'>,
   wait = async (_ms: number) => {},

@@ -20,7 +20,7 @@ export function heldSeat(slot: number, more: Partial<TicketLine> = {}): TicketLi
   }
 }
 
-/** A held place of general admission. */
+/** A held general admission place. */
 export function heldPlace(slot: number, more: Partial<TicketLine> = {}): TicketLine {
   return heldSeat(slot, {
     areaId: 'floor',
@@ -33,7 +33,7 @@ export function heldPlace(slot: number, more: Partial<TicketLine> = {}): TicketL
   })
 }
 
-/** Places that were picked and are not held. */
+/** Places that are selected but not held. */
 export function picked(count: number, more: Partial<PickedTickets> = {}): PickedTickets {
   return {
     eventId: 'suites',

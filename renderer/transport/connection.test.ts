@@ -58,14 +58,14 @@ function connect(router: Parameters<typeof memoryTerminal>[0], greet: Greet = as
 }
 
 describe('a connection to the terminal', () => {
-  it('carries calls once it is there', async () => {
+  it('carries calls once it is established', async () => {
     const { client, start, until } = connect(welcoming)
     start()
     await until('connected')
     expect(await client.system.welcome()).toEqual(welcome)
   })
 
-  it('rejects at once, as not sent, while there is none', async () => {
+  it('rejects calls immediately, as not sent, while disconnected', async () => {
     const { client } = connect(welcoming)
     await expect(client.system.welcome()).rejects.toMatchObject({ name: 'Disconnected', sent: false })
   })
@@ -107,7 +107,7 @@ describe('a connection to the terminal', () => {
     await expect(feed.next()).rejects.toMatchObject({ name: 'Disconnected', sent: true })
   })
 
-  it('is made anew by itself, and keeps trying while nobody answers', async () => {
+  it('reconnects automatically, and keeps retrying while the terminal is unreachable', async () => {
     const { client, start, until, terminal, states } = connect(welcoming)
     start()
     await until('connected')
@@ -122,7 +122,7 @@ describe('a connection to the terminal', () => {
     expect(terminal.opened).toBe(2)
   })
 
-  it('says that another terminal answers, for as long as it does', async () => {
+  it('reports a foreign terminal for as long as one is responding', async () => {
     const terminal = memoryTerminal(welcoming)
     const answers = [new ForeignTerminal(), new Error('nobody there')]
     const connection = createConnection(async () => {
@@ -143,7 +143,7 @@ describe('a connection to the terminal', () => {
     expect(foreign).toEqual([true, false])
   })
 
-  it('is greeted on every line before anybody else may use it', async () => {
+  it('runs the greeting on every new line before other callers can use it', async () => {
     const asked: string[] = []
     const { start, until, terminal, client, connection } = connect(
       {
@@ -181,7 +181,7 @@ describe('a connection to the terminal', () => {
   })
 })
 
-describe('what a call rejects with', () => {
+describe('a call’s rejection', () => {
   const failing = (error: () => Error) =>
     connect({
       system: {

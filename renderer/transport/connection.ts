@@ -6,7 +6,7 @@ import { ForeignTerminal, type TransportConnection, type NoContext, type OpenLin
 import { aborted, pause } from './waiting'
 
 /**
- * `since` is in epoch milliseconds. `before`: the page was connected earlier. `isForeign`: the server that answers is
+ * `since` is in epoch milliseconds. `before`: the page has been connected before. `isForeign`: the responding server is
  * not this page's terminal.
  */
 export type ConnectionState =
@@ -22,7 +22,7 @@ const longestRetryMs = 2_000
  */
 export type Greet = (client: TerminalClient) => Promise<void>
 
-/** The one connection of a page. */
+/** A page's single connection. */
 export interface TerminalConnection {
   client: TerminalClient
   state: UseBoundStore<StoreApi<ConnectionState>>
@@ -65,7 +65,7 @@ export function createConnection(open: OpenLine): TerminalConnection {
         line = undefined
         state.setState(connecting(true), true)
       } catch (error) {
-        // Other errors need no handling: the state already says that there is no line, and since when.
+        // Other errors need no handling: the state already records the disconnection and when it began.
         sayWhoAnswers(error instanceof ForeignTerminal)
         await pause(retryMs, closed.signal)
         retryMs = Math.min(retryMs * 2, longestRetryMs)

@@ -15,7 +15,7 @@ export class Disconnected extends Error {
   }
 }
 
-/** A read that the connection broke. It changes nothing, so it leaves nothing in doubt but the screen's age. */
+/** A read interrupted by a disconnection. Reads change nothing, so the only consequence is that the screen may be stale. */
 export class NotRead extends Disconnected {}
 
 export const asFailedRead = (failure: unknown): unknown =>
@@ -26,7 +26,7 @@ export class TerminalFault extends Error {
   override readonly name = 'TerminalFault'
 }
 
-/** Everything a call to the terminal rejects with. */
+/** Every error that a call to the terminal can reject with. */
 export type CallFailure = Refusal | Disconnected | TerminalFault
 
 export function isCallFailure(error: unknown): error is CallFailure {

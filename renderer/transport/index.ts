@@ -12,7 +12,7 @@ export { pause } from './waiting'
 
 let way: OpenLine | undefined
 
-/** How this page reaches its terminal: through the desktop's bridge, or through the browser host with a key. */
+/** Chooses how this page connects to its terminal: through the desktop bridge, or through the browser host with a key. */
 function wayToTerminal(): OpenLine | undefined {
   if (way) return way
   const key = takePageKey()
@@ -21,7 +21,7 @@ function wayToTerminal(): OpenLine | undefined {
   return way
 }
 
-/** Whether this page has a way to a terminal at all. */
+/** Whether this page has any means of connecting to a terminal. */
 export function hasAccess(): boolean {
   return wayToTerminal() !== undefined
 }
@@ -35,19 +35,22 @@ const connection = createConnection(async () => {
 /** The terminal this page belongs to. Stays the same through every reconnection; rejects with a `CallFailure`. */
 export const terminal: TerminalClient = connection.client
 
-/** Whether there is a connection to the terminal now, as a hook. */
+/** A hook that returns the state of the connection to the terminal. */
 export const useConnection = connection.state
 
 /** Opens the connection and keeps it open for the life of the page. */
 export const startConnection = connection.start
 
-/** The same for the audience's page. In a guest's own browser it has no key, and the venue's server asks for none. */
+/**
+ * Like `startConnection`, for the kiosk page. In a customer's own browser the page has no key, and the venue's server
+ * requires none.
+ */
 export function startAudienceConnection(greet: Greet): void {
   way = wayToTerminal() ?? overWebSocket(rpcAddress())
   connection.start(greet)
 }
 
-/** Gives the page another way than to its own terminal. The gallery calls it before the page starts. */
+/** Overrides how the page connects to a terminal. The gallery calls this before the page starts. */
 export function connectBy(open: OpenLine): void {
   way = open
 }

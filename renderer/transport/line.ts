@@ -1,9 +1,9 @@
 import type { ClientLink } from '@orpc/client'
 
-/** The context of a call: none, the terminal knows the page by its connection. */
+/** Calls need no context, because the terminal identifies the page by its connection. */
 export type NoContext = Record<never, never>
 
-/** One connection to the terminal, from when it opened until it broke. */
+/** A single underlying connection to the terminal, which lasts until it breaks. */
 export interface TransportConnection {
   readonly link: ClientLink<NoContext>
   /** Aborts when the line has broken or was closed, before any call on it rejects for that reason. */

@@ -1,15 +1,15 @@
 import { RPCLink } from '@orpc/client/message-port'
 import type { TransportConnection, OpenLine } from './line'
 
-/** What the preload script puts into the page of the desktop host. */
+/** The API that the preload script exposes to the page in the desktop host. */
 export interface DesktopBridge {
-  /** Answered by a `ticketcd:port` message to the window, with one MessagePort. */
+  /** Requests a MessagePort, which arrives in a `ticketcd:port` message to the window. */
   requestPort(): void
   /** The page as a PDF; undefined on failure, which the host has already reported to the user. */
   pageAsPdf(): Promise<Uint8Array<ArrayBuffer> | undefined>
   /** Shows the system's picker; undefined if the user cancels. */
   pickPath(request: { kind: 'folder' | 'file'; title: string; current: string }): Promise<string | undefined>
-  /** Names the page's language and theme, for menus and dialogs. */
+  /** Reports the page's language and theme, for use in menus and dialogs. */
   showsAs(choice: { language: string; theme: string }): void
 }
 
@@ -21,7 +21,7 @@ declare global {
 
 const answerWithinMs = 5_000
 
-/** Lines of the desktop host: a MessagePort to the main process, asked for through the preload script. */
+/** Opens lines in the desktop host. Each is a MessagePort to the main process, requested through the preload script. */
 export function overMessagePort(bridge: DesktopBridge): OpenLine {
   return () =>
     new Promise((resolve, reject) => {
@@ -41,7 +41,7 @@ export function overMessagePort(bridge: DesktopBridge): OpenLine {
     })
 }
 
-/** A line over a port that is there already. */
+/** Creates a line over an existing port. */
 export function lineOver(port: MessagePort): TransportConnection {
   const broken = new AbortController()
   // Registered before the link's listener, to distinguish calls that the link rejects from the terminal's errors.

@@ -33,7 +33,7 @@ async function proofOf(key: string, challenge: string): Promise<string> {
   return Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/** Whether `html` loads the same scripts as this page. The build names them by their content. */
+/** Whether `html` loads the same scripts as this page. Their file names contain a content hash. */
 function isThisPage(html: string): boolean {
   const scripts = [...document.querySelectorAll('script[type=module]')]
   return scripts.every(script => html.includes(script.getAttribute('src') ?? ''))

@@ -1,10 +1,10 @@
 const storageName = 'ticketcd.page-key'
 
 /**
- * The key that lets this page talk to the browser host. It arrives in the address, is kept for this tab only, and is
- * taken out of the address bar so that it is not copied along with it.
+ * The key that lets this page talk to the browser host. It arrives in the URL, is stored for this tab only, and is
+ * removed from the address bar so that it is not copied with the URL.
  *
- * @returns undefined when the page was opened without one.
+ * @returns undefined if the page was opened without a key.
  */
 export function takePageKey(): string | undefined {
   const address = new URL(window.location.href)
@@ -17,7 +17,7 @@ export function takePageKey(): string | undefined {
   return sessionStorage.getItem(storageName) ?? undefined
 }
 
-/** Where the host that served this page takes RPC connections. */
+/** The RPC URL of the host that served this page. */
 export function rpcAddress(token?: string): string {
   const address = new URL('/rpc', window.location.href)
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:'
@@ -25,7 +25,7 @@ export function rpcAddress(token?: string): string {
   return address.href
 }
 
-/** Empties this tab's memory, except for the key that lets it reach its till. */
+/** Clears this tab's session storage, except for the key that it needs to reach its till. */
 export function forgetAllButPageKey(): void {
   for (const name of Object.keys(sessionStorage)) if (name !== storageName) sessionStorage.removeItem(name)
 }

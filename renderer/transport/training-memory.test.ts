@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { changeMemory } from './training-memory'
 
-it('keeps a window’s memory of real sales and of a training apart, through any number of reloads', () => {
+it('keeps a window’s stored state for real sales and for training separate, across any number of reloads', () => {
   const real = { 'ticketcd.session': 'token', 'ticketcd.till': 'a real sale' }
   const kept = new Map(Object.entries(real))
   const load = () =>

@@ -1,15 +1,15 @@
 const trainingName = 'ticketcd.training'
 const asideName = 'ticketcd.training-aside'
 
-/** What a window remembers in a training and out of it alike: its key to the till, its user and its language. */
+/** The entries shared by training mode and real sales: the window's key to the till, its user and its language. */
 const isCommon = (name: string) => /^ticketcd\.(page-key|session|language|training)/.test(name)
 
 type TrainingStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>
 
-/** The training that this page is in. It never changes: to enter or leave, the page loads again. */
+/** The id of this page's training session. It never changes, because entering or leaving training mode reloads the page. */
 export const trainingId: string | undefined = globalThis.sessionStorage?.getItem(trainingName) ?? undefined
 
-/** Loads the page again, in this training or else for the real venue. */
+/** Reloads the page into the given training session, or into the real venue if undefined. */
 export function reloadInto(wanted: string | undefined): void {
   if (wanted) sessionStorage.setItem(trainingName, wanted)
   else sessionStorage.removeItem(trainingName)
@@ -18,8 +18,8 @@ export function reloadInto(wanted: string | undefined): void {
 }
 
 /**
- * Puts the window's memory of real sales aside when it has entered a training, and brings it back in place of the
- * training's when it has left. Call it before anything reads that memory.
+ * Stashes the window's stored state for real sales on entering training mode, and restores it over the training state on
+ * leaving. Call this before anything reads the storage.
  */
 export function changeMemory(memory: TrainingStorage): void {
   const aside = memory.getItem(asideName)

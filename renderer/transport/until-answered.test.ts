@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { nextTryInMs, untilAnswered } from './until-answered'
 
-it('asks again after half a second, then ever more slowly, up to eight seconds', () => {
+it('retries after half a second, then backs off to a maximum of eight seconds', () => {
   expect([1, 2, 3, 4, 5, 6, 60].map(nextTryInMs)).toEqual([500, 1_000, 2_000, 4_000, 8_000, 8_000, 8_000])
 })
 
-it('tells each try, when the next one is, and what kept the answer away', async () => {
+it('reports each attempt, the time of the next one and the reason for the failure', async () => {
   const told: unknown[] = []
   const broken = new Error('no answer')
   const answers = [() => Promise.reject(broken), () => Promise.resolve('sold')]

@@ -6,11 +6,11 @@ export function nextTryInMs(tries: number): number {
   return Math.min(longestDelayMs, firstDelayMs * 2 ** Math.max(0, tries - 1))
 }
 
-/** The clock, the wait and the progress callbacks for retries. */
+/** The clock, the delay function and the progress callbacks for retries. */
 export interface RetryOptions {
   /** Epoch milliseconds. */
   now: () => number
-  /** Waits `ms`, or less when there is reason to retry at once. */
+  /** Waits `ms`, or less if there is a reason to retry immediately. */
   wait: (ms: number) => Promise<void>
   onTry?: () => void
   /** `nextTryAt` is in epoch milliseconds; `failure` is the query's error. */
@@ -18,8 +18,8 @@ export interface RetryOptions {
 }
 
 /**
- * Retries `ask` until it resolves. For queries whose answer is always certain: a failure says nothing about the
- * outcome, so the same query is sent again.
+ * Retries `ask` until it resolves. Intended for queries whose answer is always definitive: a failure reveals nothing
+ * about the outcome, so the same query is sent again.
  */
 export async function untilAnswered<T>(
   ask: () => Promise<T>,

@@ -6,7 +6,7 @@ export function aborted(signal: AbortSignal): Promise<void> {
   })
 }
 
-/** Resolves after `ms`, or as soon as `signal` aborts. For the time between two tries. */
+/** Resolves after `ms`, or as soon as `signal` aborts. Used for the delay between retries. */
 export function pause(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise(resolve => {
     if (signal.aborted) return resolve()

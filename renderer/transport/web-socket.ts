@@ -1,7 +1,7 @@
 import { RPCLink } from '@orpc/client/websocket'
 import type { OpenLine } from './line'
 
-/** Lines of the browser host: a WebSocket to `url`, which carries the token. */
+/** Opens lines to the browser host. Each is a WebSocket to `url`, which includes the token. */
 export function overWebSocket(url: string): OpenLine {
   return () =>
     new Promise((resolve, reject) => {

@@ -11,6 +11,6 @@ it.each([
   [{ username: '\u2066', password: 'short' }, ['username', 'password']],
   [{ username: 'u'.repeat(10_000) }, ['username']],
   [{ password: 'p'.repeat(201) }, ['password']],
-])('says what is wrong with the account of somebody: %j', (change, fields) => {
+])('reports the invalid fields of an account: %j', (change, fields) => {
   expect(Object.keys(accountProblems({ ...right, ...change }))).toEqual(fields)
 })

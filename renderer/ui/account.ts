@@ -2,7 +2,7 @@ import { newUser } from '#shared/users/session-contract'
 import { accountText } from './text'
 import { textProblem } from './text-problem'
 
-/** An account while it is being typed. */
+/** The values being entered in an account form. */
 export interface AccountDraft {
   name: string
   username: string

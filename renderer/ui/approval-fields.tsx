@@ -8,17 +8,17 @@ import { approvalText } from './text'
 interface ApprovalInputs {
   username: string
   pin: string
-  /** Why the cashier goes on alone. */
+  /** The cashier's reason for proceeding without approval. */
   reason?: string
 }
 
-/** The fields for a supervisor and their PIN, added to a cashier's form. The arrows choose another supervisor. */
+/** The fields for a supervisor and their PIN, added to a cashier's form. The arrow keys select another supervisor. */
 export function ApprovalFields(props: {
-  /** Undefined while they are being read. */
+  /** Undefined while loading. */
   approvers: readonly Approver[] | undefined
-  /** The list then ends with `nobody`. */
+  /** Whether the cashier may proceed without approval. If so, the list ends with `nobody`. */
   mayBeAlone?: boolean | undefined
-  /** The form has a field for the reason already. */
+  /** The form already has its own field for the reason. */
   hasReason?: boolean
   label?: string
   value: ApprovalInputs

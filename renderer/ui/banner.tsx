@@ -31,7 +31,10 @@ export interface BannerProps {
   actions?: ReactNode
 }
 
-/** A strip across the screen under the top bar: what is wrong, since when, and what happens next. Read out at once. */
+/**
+ * A full-width strip under the top bar that explains what is wrong, since when, and what happens next. Screen readers
+ * announce it immediately.
+ */
 export function Banner({ tone, title, children, actions }: BannerProps) {
   const { box, disc, title: titleLook, Icon } = looks[tone]
   return (

@@ -1,5 +1,5 @@
 import { commonText } from './text'
-/** The logo, a checked ticket. Decorative: the name is written beside it. */
+/** The logo, a ticket with a tick. Decorative, because the name is written beside it. */
 export function BrandMark({ size = 24 }: { size?: number }) {
   return (
     <svg width={size} height={size} viewBox="0 0 24 24" aria-hidden="true" className="shrink-0">
@@ -19,7 +19,7 @@ export function BrandMark({ size = 24 }: { size?: number }) {
   )
 }
 
-/** The mark and the product's name, above a screen that stands alone. */
+/** The logo and product name, shown at the top of a standalone screen. */
 export function Brand() {
   return (
     <p className="flex items-center gap-2.5 text-panel">

@@ -26,14 +26,14 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'children'> 
   kind?: keyof typeof kinds
   size?: keyof typeof sizes
   icon?: ReactNode
-  /** The key that does the same, shown beside the words. */
+  /** The keyboard shortcut, shown beside the label. */
   keys?: string | undefined
-  /** The request is pending: the button cannot be pressed again, and shows this after 200 ms. */
+  /** A request is pending. The button cannot be pressed again, and shows a busy indicator after 200 ms. */
   busy?: boolean
   children: ReactNode
 }
 
-/** A button with words. An icon alone is `IconButton`. */
+/** A button with a text label. For an icon-only button, use `IconButton`. */
 export function Button({ kind = 'plain', size = 'medium', icon, keys, busy = false, ...props }: ButtonProps) {
   const { className, children, disabled, type = 'button', ...rest } = props
   return (

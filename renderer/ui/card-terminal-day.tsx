@@ -13,10 +13,10 @@ import { useAction } from './use-action'
 
 const text = cardTerminalText.day
 
-/** Closes the day of the card terminal that this till drives, after one question, and shows its totals. */
+/** Asks for confirmation, runs the end of day on the card terminal that this till controls, and shows its totals. */
 export function CardTerminalDay({ hint }: { hint?: string }) {
   const [told, setTold] = useState<'question' | ClosedCardDay>()
-  /** Kept until the day is closed, so that a second try cannot close a second day. */
+  /** Reused until the day is closed, so that a retry cannot close a second day. */
   const [operationId, setOperationId] = useState(newId)
   const close = useAction(async () => {
     setTold(undefined)
@@ -48,7 +48,7 @@ export function CardTerminalDay({ hint }: { hint?: string }) {
   )
 }
 
-/** Says why a card terminal did not do something. */
+/** Explains why a card terminal operation failed. */
 export function CardProblemCallout({ outcome }: { outcome: NotDone }) {
   const { what, next } = cardProblemSentence(outcome)
   return (

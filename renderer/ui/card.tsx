@@ -11,10 +11,10 @@ export interface CardProps {
   className?: string
 }
 
-/** The title of the card around a component. */
+/** The title of the enclosing card. */
 export const CardTitle = createContext<string | undefined>(undefined)
 
-/** A surface with a line around it. With a title it is a region that screen readers can jump to. */
+/** A bordered panel. With a title, it is a region that screen readers can jump to. */
 export function Card({ title, onTitle, aside, children, className }: CardProps) {
   return (
     <section

@@ -1,6 +1,6 @@
 import type { KeyboardEventHandler } from 'react'
 
-/** A labelled box that is ticked or not. */
+/** A labelled checkbox. */
 export function CheckBox(props: {
   label: string
   checked: boolean

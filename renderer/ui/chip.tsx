@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { classes } from './classes'
 
-/** A round button that is on or off; several beside each other filter a list. */
+/** A rounded toggle button. A row of them filters a list. */
 export function Chip({ pressed, className, ...rest }: ComponentProps<'button'> & { pressed: boolean }) {
   return (
     <button
@@ -29,7 +29,7 @@ const tagTones: Record<Tone, string> = {
   danger: 'bg-danger-soft text-danger',
 }
 
-/** A word or two about a state. The tone supports the words and never replaces them. */
+/** A short status label. Its colour reinforces the text and never replaces it. */
 export function Tag({ tone = 'neutral', children }: { tone?: Tone; children: ReactNode }) {
   return (
     <span
@@ -51,7 +51,7 @@ const dotTones: Record<Tone, string> = {
   danger: 'bg-danger-fill',
 }
 
-/** A coloured dot, for use beside words that say the same. */
+/** A coloured dot, for use beside text with the same meaning. */
 export function Dot({ tone }: { tone: Tone }) {
   return <span aria-hidden className={classes('size-2 shrink-0 rounded-full', dotTones[tone])} />
 }

@@ -2,7 +2,7 @@ import { latinKey } from './latin-key'
 
 type Each<Text extends string> = Text extends `${infer First}${infer Rest}` ? First | Each<Rest> : never
 
-/** Chrome keeps Alt+D, Alt+E and Alt+F for itself. */
+/** Chrome reserves Alt+D, Alt+E and Alt+F. */
 type AltLetter = Each<'ABCGHIJKLMNOPQRSTUVWXYZ'>
 type FunctionKey = `F${Each<'123456789'> | 10}`
 type NamedKey =
@@ -11,8 +11,8 @@ type NamedKey =
   | ('Enter' | 'Escape' | 'Backspace' | 'Delete')
 
 /**
- * A key that an action may have. A letter alone is none: it begins the search, so that a name which is typed outside a
- * field changes nothing. Ctrl+Alt is AltGr, and Alt+Shift changes the keyboard's language.
+ * A valid keyboard shortcut. Plain letters are excluded: they start a search, so that typing a name outside a field
+ * changes nothing. Ctrl+Alt is AltGr, and Alt+Shift switches the keyboard language.
  */
 export type Chord =
   | `Alt+${AltLetter | 'PageUp' | 'PageDown'}`
@@ -22,7 +22,10 @@ export type Chord =
 
 export type ChordEvent = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey'>
 
-/** Names a press: `Ctrl+K`, `Shift+F1`, `?`. Symbols omit Shift, which depends on the layout. Command is Ctrl. */
+/**
+ * Names a key press: `Ctrl+K`, `Shift+F1`, `?`. Shift is omitted for symbols, since it depends on the layout. Command is
+ * treated as Ctrl.
+ */
 export function chordOf(press: ChordEvent): string {
   const { ctrlKey, metaKey, altKey, shiftKey } = press
   const key = latinKey(press)
@@ -38,12 +41,12 @@ export function chordOf(press: ChordEvent): string {
     .join('+')
 }
 
-/** What each key does. */
+/** Maps shortcuts to actions. */
 export type ByChord<Action> = Partial<Record<Chord, Action>>
 
-/** The entry of `keys` for a press. */
+/** Looks up a key press in `keys`. */
 export const entryFor = <Action>(keys: ByChord<Action>, press: ChordEvent): Action | undefined =>
   keys[chordOf(press) as Chord]
 
-/** A chord as assistive technology names it. */
+/** Formats a chord for assistive technology. */
 export const ariaKeys = (chord: Chord): string => chord.replace('Ctrl', 'Control')

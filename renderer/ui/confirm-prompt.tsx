@@ -15,14 +15,17 @@ const usePrompt = create<{
 }>(() => ({}))
 const forget = () => usePrompt.setState({ prompt: undefined })
 
-/** The questions that have a place of their own on the page. No other place shows them. */
+/** The prompts that have a dedicated `ConfirmPrompt` on the page. No other instance shows them. */
 const placed = new Set<string>()
 
-/** Whether a question is open, and has this key for its yes. */
+/** Whether a prompt is open and `key` confirms it. */
 export const useIsAnswerKey = (key: string) =>
   usePrompt(({ prompt }) => prompt !== undefined && key === confirmKey)
 
-/** Acts at once, unless there is a question. Then `Doubt` shows that, and only its own key acts. `onNo` clears the wrong input; without it, the form's sum is selected. */
+/**
+ * Runs `act` immediately unless there is a `question`. In that case `ConfirmPrompt` shows it, and `act` runs only on
+ * confirmation. `onNo` clears the wrong input; by default, the form's amount is selected.
+ */
 export function confirmIfNeeded(
   question: string | false | undefined,
   act: () => unknown,
@@ -33,8 +36,8 @@ export function confirmIfNeeded(
 }
 
 /**
- * The place of the question in a form. Enter does not answer it, and any other input withdraws it.
- * @param only its own question, on a page with several such places
+ * Shows the confirmation prompt in a form. Enter does not answer it, and any other input dismisses it.
+ * @param only the one question to show, on a page with several instances
  */
 export function ConfirmPrompt({
   answers = commonText.doubt,
@@ -58,7 +61,7 @@ export function ConfirmPrompt({
     forget()
     prompt?.act()
   }
-  /** What is typed next must replace the wrong sum, and not lengthen it. */
+  /** The next input must replace the wrong amount rather than be appended to it. */
   const no = (sum?: HTMLInputElement | null) => {
     forget()
     if (prompt?.onNo) return prompt.onNo()

@@ -1,7 +1,7 @@
 import { useEffect, useReducer } from 'react'
 import { classes } from './classes'
 
-/** Milliseconds left until `deadlineAt` (by `performance.now()`), never below zero, renewed as each second ends. */
+/** The milliseconds left until `deadlineAt` (on the `performance.now()` clock), never below zero. Updates every second. */
 export function useCountdown(deadlineAt: number): number {
   const [, renew] = useReducer((times: number) => times + 1, 0)
   const leftMs = Math.max(0, deadlineAt - performance.now())
@@ -13,7 +13,7 @@ export function useCountdown(deadlineAt: number): number {
   return leftMs
 }
 
-/** `522_000` as `8:42`; a second that has begun counts, so that `0:00` means over. */
+/** Formats `522_000` as `8:42`. Rounds up, so that `0:00` means the time has run out. */
 export function formatCountdown(leftMs: number): string {
   const seconds = Math.ceil(leftMs / 1_000)
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`

@@ -4,7 +4,7 @@ import type { BuyerName } from '#shared/orders/find-orders'
 import { Kbd } from './kbd'
 import { PasswordMark } from './password-mark'
 
-/** Moves the focus to the next or the previous choice inside `root`; from the first, up to its first field. */
+/** Moves the focus to the next or previous choice inside `root`. Moving up from the first choice focuses the first field. */
 export function focusChoice(root: HTMLElement | null, by: 1 | -1): void {
   const all = [...(root?.querySelectorAll<HTMLElement>('[data-choice]') ?? [])]
   const at = all.indexOf(document.activeElement as HTMLElement)
@@ -12,7 +12,7 @@ export function focusChoice(root: HTMLElement | null, by: 1 | -1): void {
   next?.focus()
 }
 
-/** Gives the arrow keys to the choices inside the element that hears them. */
+/** A key handler that lets the arrow keys move between the choices inside its element. */
 export function onChoiceKeys(event: KeyboardEvent<HTMLElement>): void {
   const { key, target, currentTarget } = event
   if (!['ArrowDown', 'ArrowUp'].includes(key) || (target as Element).matches('select, textarea')) return
@@ -20,7 +20,7 @@ export function onChoiceKeys(event: KeyboardEvent<HTMLElement>): void {
   focusChoice(currentTarget, key === 'ArrowDown' ? 1 : -1)
 }
 
-/** A few customers, one of whom can be chosen. An element around it handles the arrow keys with `onChoiceKeys`. */
+/** A short list of customers to choose from. An enclosing element handles the arrow keys with `onChoiceKeys`. */
 export function CustomerChoices(props: {
   title: string
   customers: readonly BuyerName[]

@@ -11,24 +11,27 @@ import { questionAbout, readTyped } from './typed-moment'
 
 interface DateTimeFieldProps extends TextFieldProps {
   timeZone: string
-  /** A time that is typed into the empty field is on the day of this value. */
+  /** Supplies the date when only a time is typed into the empty field. */
   near?: string
-  /** A day that is typed without a time gets that of `near`, whatever the field had. */
+  /** A date typed without a time takes its time from `near`, regardless of the field's previous value. */
   keepsNearTime?: boolean
-  /** A time that is typed alone is on the evening of `near`, whatever the field had. */
+  /** A time typed without a date falls on the evening of `near`, regardless of the field's previous value. */
   keepsNearDay?: boolean
-  /** Decides anew about a time that was typed without a day. */
+  /** Overrides how a time typed without a date is resolved. */
   placeTime?: ((read: string, typed: string, before: string) => string) | undefined
-  /** A time alone is passed on as typed, because its day is not known yet. */
+  /** A time without a date is passed on as typed, because the date is not known yet. */
   waitsForDay?: boolean
-  /** A day that is typed without a time counts to its end. */
+  /** A date typed without a time means the end of that day. */
   isEnd?: boolean
-  /** The start of a performance: it needs a time, and an early one that is still to come is pointed out. */
+  /**
+   * The field is a performance's start. It requires a time, and warns about a future start that is unusually early in the
+   * day.
+   */
   isStart?: boolean
 }
 
 /**
- * A date and time on the venue's clock (`2026-11-20T19:30`); `instantAt` reads the value. Unreadable text is passed on
+ * A date and time in the venue's time zone (`2026-11-20T19:30`); `instantAt` parses the value. Invalid text is passed on
  * as typed, and `momentProblem` reports it.
  */
 export function DateTimeField({
@@ -44,7 +47,7 @@ export function DateTimeField({
 }: DateTimeFieldProps) {
   const { value, hint, error } = field
   const instant = instantAt(value, timeZone)
-  // The answer to a question may be a time alone, and then belongs to the day that the field had.
+  // The user may answer a prompt with just a time, which then applies to the field's previous date.
   const lastRead = useRef('')
   const now = () => localAt(Date.now(), timeZone)
   const question =
@@ -55,7 +58,7 @@ export function DateTimeField({
     <TypedDay
       {...field}
       placeholder={commonText.dayAndTime}
-      // As it was typed, also if the clocks skip that time.
+      // Show the time as typed, even if a daylight saving change skips it.
       written={instant === undefined ? value : fullMoment(`${value}Z`, 'UTC')}
       read={(typed, before) => {
         if (before === '' || instantAt(before, timeZone) !== undefined) lastRead.current = before
@@ -65,7 +68,7 @@ export function DateTimeField({
         const usualTime = keepsNearTime ? near.slice(10) : isEnd && last ? 'T23:59' : last.slice(10)
         const known = last.slice(0, 10) + usualTime
         const text = withClockTime(typed, known !== '')
-        // A day from the calendar stands in the field too, until its time is added.
+        // A date picked from the calendar also stays in the field as text until a time is added.
         if (questionAbout(text, now(), isStart && known === '')) return text
         const read = readTyped(text, now(), known || (isEnd ? `${now().slice(0, 10)}T23:59` : ''))
         if (read && placeTime && isTimeAlone(typed)) return placeTime(read, typed, last)

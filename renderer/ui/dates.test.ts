@@ -9,7 +9,7 @@ const now = Date.parse('2026-11-20T16:54:07.000Z')
 onTheDay('2026-11-20')
 
 describe('dates and times of the venue', () => {
-  it('are told in its zone, not in the computer’s', () => {
+  it('are shown in its time zone, not the computer’s', () => {
     expect(timeOfDay(evening, berlin)).toBe('19:30')
     expect(timeOfDay(evening, 'America/New_York')).toBe('13:30')
     expect(clockTime(now, berlin)).toBe('17:54:07')
@@ -17,27 +17,27 @@ describe('dates and times of the venue', () => {
     expect(shortDay(evening, berlin)).toBe('Fri 20 Nov')
   })
 
-  it('have their year when they are far ahead', () => {
+  it('include the year when they are far in the future', () => {
     expect(dayAndTime('2098-12-31T23:30:00Z', now, berlin)).toBe('Thu 1 Jan 2099 00:30')
     expect(longDay('2099-01-01', berlin)).toBe('Thursday 1 January 2099')
   })
 
-  it('have their year when they are long past', () => {
+  it('include the year when they are far in the past', () => {
     expect(dayAndTime('2021-11-20T18:30:00Z', now, berlin)).toBe('Sat 20 Nov 2021 19:30')
     expect(shortDay('2026-09-01T18:30:00Z', berlin)).toBe('Tue 1 Sept 2026')
     expect(shortDay('2026-10-01T18:30:00Z', berlin)).toBe('Thu 1 Oct')
   })
 
-  it('call midnight 00:00', () => {
+  it('show midnight as 00:00', () => {
     expect(timeOfDay('2026-11-20T23:00:00.000Z', berlin)).toBe('00:00')
   })
 
-  it('belong to the day of the venue', () => {
+  it('use the venue’s calendar day', () => {
     expect(dayKey('2026-11-20T23:30:00.000Z', berlin)).toBe('2026-11-21')
     expect(daysBetween(now, '2026-11-20T23:30:00.000Z', berlin)).toBe(1)
   })
 
-  it('count days over a change of the clocks', () => {
+  it('count days correctly across a daylight saving change', () => {
     expect(daysBetween('2026-10-24T12:00:00.000Z', '2026-10-26T12:00:00.000Z', berlin)).toBe(2)
   })
 
@@ -47,7 +47,7 @@ describe('dates and times of the venue', () => {
     ['2026-11-22T17:00:00.000Z', 'Sunday', 'Sun 22 Nov 18:00'],
     ['2026-11-27T17:00:00.000Z', 'Fri 27 Nov', 'Fri 27 Nov 18:00'],
     ['2026-11-19T17:00:00.000Z', 'Thu 19 Nov', 'Thu 19 Nov 18:00'],
-  ])('are named by how far off they are: %s', (instant, day, dayTime) => {
+  ])('are named relative to today: %s', (instant, day, dayTime) => {
     expect(dayName(instant, now, berlin)).toBe(day)
     expect(dayAndTime(instant, now, berlin)).toBe(dayTime)
   })

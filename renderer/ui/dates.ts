@@ -1,7 +1,7 @@
 import { format as english } from '#shared/languages/en/format'
 import { commonText, format, named } from './text'
 
-/** English as it is written with the day before the month and a 24-hour clock. */
+/** English dates put the day before the month and use a 24-hour clock. */
 
 const { date } = format
 
@@ -17,7 +17,7 @@ export function clockTime(instant: string | number, timeZone: string): string {
   return date(instant, timeZone, { hour: '2-digit', minute: '2-digit', second: '2-digit' })
 }
 
-/** A day without its year lies within the 365 days that began 65 days ago. Any other could be taken for one of those. */
+/** The year is omitted only within a 365-day window that starts 65 days ago. Any other date would be ambiguous without it. */
 export function needsYear(instant: string | number): boolean {
   const daysAhead = (new Date(instant).getTime() - Date.now()) / 86_400_000
   return daysAhead < -65 || daysAhead > 300
@@ -26,13 +26,13 @@ export function needsYear(instant: string | number): boolean {
 const yearAfter = (instant: string | number, timeZone: string, isShown: boolean) =>
   isShown ? ` ${date(instant, timeZone, { year: 'numeric' })}` : ''
 
-/** `Fri 20 Nov`, and long ago or far ahead `Fri 20 Nov 2099`. */
+/** `Fri 20 Nov`, or `Fri 20 Nov 2099` for a distant date. */
 export function shortDay(instant: string | number, timeZone: string, withYear = needsYear(instant)): string {
   const day = date(instant, timeZone, { weekday: 'short', day: 'numeric', month: 'short' })
   return day + yearAfter(instant, timeZone, withYear)
 }
 
-/** `Friday 20 November`, and long ago or far ahead with its year. */
+/** `Friday 20 November`, with the year added for a distant date. */
 export function longDay(instant: string | number, timeZone: string): string {
   const day = date(instant, timeZone, { weekday: 'long', day: 'numeric', month: 'long' })
   return day + yearAfter(instant, timeZone, needsYear(instant))
@@ -53,7 +53,7 @@ export function fullMoment(instant: string | number, timeZone: string): string {
   return `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
 }
 
-/** `Hamlet, Fri 20 Nov 19:30`. Only a record of an earlier release lacks the start. */
+/** `Hamlet, Fri 20 Nov 19:30`. The start is missing only in records from an earlier release. */
 export function performanceName(
   { eventName, eventStart }: { eventName: string; eventStart?: string | undefined },
   timeZone: string,
@@ -62,7 +62,7 @@ export function performanceName(
   return eventStart ? `${name}, ${shortDay(eventStart, timeZone)} ${timeOfDay(eventStart, timeZone)}` : name
 }
 
-/** `2026-11-20`: the same text for two instants of one day. */
+/** `2026-11-20`: the same key for all instants on the same day. */
 export function dayKey(instant: string | number, timeZone: string): string {
   const parts = { year: 'numeric', month: '2-digit', day: '2-digit' } as const
   return english.date(instant, timeZone, parts).split('/').reverse().join('-')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { id } from '#shared/base/ids'
 import { drawCode } from './draw-code'
 
-it('draws codes that differ, are codes, and have nothing in them that sounds like something else', () => {
+it('generates distinct, valid codes without easily confused characters', () => {
   const codes = Array.from({ length: 500 }, () => drawCode(2))
   expect(new Set(codes).size).toBe(codes.length)
   for (const code of codes) {

@@ -3,11 +3,11 @@ const alphabet = 'ACDEFGHJKPQRTUVWXY34679'
 const groupOf = 4
 
 /**
- * A code that nobody guesses, in groups that are easily read aloud: `K7QF-3HRT`.
- * @param groups each is worth 18 bits
+ * Generates an unguessable code, in groups that are easy to read aloud: `K7QF-3HRT`.
+ * @param groups the number of groups; each adds 18 bits of entropy
  */
 export function drawCode(groups: number): string {
-  // Bytes above the last multiple of the alphabet's length would make its first letters more frequent.
+  // Avoid modulo bias: discard bytes above the last multiple of the alphabet's length.
   const whole = 256 - (256 % alphabet.length)
   const letters: string[] = []
   while (letters.length < groups * groupOf) {

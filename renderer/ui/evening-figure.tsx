@@ -3,23 +3,23 @@ import { classes } from './classes'
 import { count } from './text'
 
 interface EveningFigureProps {
-  /** Absent while it is not known, or where there is nothing to count. */
+  /** Absent while unknown, or if there is nothing to count. */
   value?: number | undefined
-  /** Somebody should act now. */
+  /** Whether action is needed now. */
   isDue?: boolean | undefined
-  /** What follows the figure: the next thing to do, in a few words. */
+  /** Shown after the figure: the next thing to do, in a few words. */
   children?: ReactNode
 }
 
-/** The address of the row that a figure stands in. */
+/** The path of the row that contains the figure. */
 export const EveningRow = createContext('')
 
 const dueRows = new Set<string>()
 
-/** Whether the row that leads to this address is amber now. */
+/** Whether the row that links to this path is currently amber. */
 export const isRowDue = (path: string): boolean => dueRows.has(path)
 
-/** What a topic says of a performance on Tonight. */
+/** A topic's summary figure for a performance on the Front of house screen. */
 export function EveningFigure({ value, isDue, children }: EveningFigureProps) {
   const row = use(EveningRow)
   useLayoutEffect(() => {

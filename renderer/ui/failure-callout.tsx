@@ -2,7 +2,7 @@ import { Callout } from './banner'
 import { failureSentence } from './text/failures'
 import type { ActionState } from './use-action'
 
-/** Says why an action failed and what to do next; renders nothing unless it failed. */
+/** Explains why an action failed and what to do next. Renders nothing unless it failed. */
 export function FailureCallout({ state }: { state: ActionState }) {
   if (state.status !== 'failed') return null
   const { what, next } = failureSentence(state.failure)

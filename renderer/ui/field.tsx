@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { classes } from './classes'
 
-/** How a control that takes text looks: inputs, selects. */
+/** The style of text inputs and selects. */
 export const controlLook = classes(
   'w-full rounded-control border border-line-control bg-surface px-2.5 text-ink placeholder:text-ink-faint',
   'hover:border-ink-faint disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off',
@@ -12,7 +12,7 @@ export interface TextFieldProps extends Omit<ComponentProps<'input'>, 'size' | '
   label: string
   value: string
   onValue(value: string): void
-  /** What to type, where the label does not say it. */
+  /** A hint about what to type, if the label is not enough. */
   hint?: ReactNode
   /** Why the input is invalid; screen readers read it with the field. */
   error?: string | undefined
@@ -23,11 +23,11 @@ export interface TextFieldProps extends Omit<ComponentProps<'input'>, 'size' | '
   unit?: string
   /** Shows the unit at the left end instead, as for a currency sign. */
   isUnitFirst?: boolean
-  /** A button at its right end. */
+  /** A button at the field's right end. */
   tool?: ReactNode
 }
 
-/** A labelled line of text. */
+/** A labelled single-line text field. */
 export function TextField(props: TextFieldProps) {
   const { label, value, onValue, hint, error, size = 'medium', labelShown = true, ...more } = props
   const { unit, isUnitFirst = false, tool, ...input } = more

@@ -1,4 +1,4 @@
-/** Something that was found, to be opened from the command palette. */
+/** A search result that can be opened from the command palette. */
 export interface SearchResult {
   /** Unique among its finder's results. */
   id: string
@@ -9,15 +9,15 @@ export interface SearchResult {
   aside?: string
   /** The path to open, after the `#`, such as `/orders/…`. */
   path: string
-  /** What follows once the path is open. */
+  /** Called once the path has been opened. */
   onOpened?(): void
 }
 
-/** Looks for things of one kind. The shell asks all finders of the screens that somebody may open. */
+/** Searches for one kind of item. The shell queries the finders of all screens that the user may open. */
 export interface Finder {
   /** The heading above its results: `Orders`. */
   heading: string
-  /** The screen that opens its results. The finder is used only if the user has that screen. */
+  /** The screen that opens its results. The finder is used only if the user has access to that screen. */
   screen: string
   /** The matches for `text`, best first; `signal` aborts when the text changes. */
   find(text: string, signal: AbortSignal): Promise<readonly SearchResult[]>
@@ -26,7 +26,7 @@ export interface Finder {
 /** Enough results of one kind to choose from; typing more narrows the search. */
 export const mostOfAKind = 6
 
-/** Asks once for a text, however many finders show parts of the answer. */
+/** Sends one request per search text, however many finders share the response. */
 export function askedOnce<Answer>(ask: (text: string, signal: AbortSignal) => Promise<Answer>) {
   let latest: { text: string; signal: AbortSignal; answer: Promise<Answer> } | undefined
   return (text: string, signal: AbortSignal) => {

@@ -12,8 +12,8 @@ export function noteFocusLeft({ target, relatedTarget }: FocusEvent): void {
 }
 
 /**
- * The `finalFocus` of menus and dialogs: Enter then means what it meant before they opened. The library would choose
- * the button of the last menu. A form that has taken the focus meanwhile keeps it.
+ * The `finalFocus` of menus and dialogs. Restores the earlier focus, so that Enter does what it did before they opened;
+ * by default, the library would focus the last menu's button. A form that has since taken the focus keeps it.
  */
 export function giveFocusBack(): false {
   queueMicrotask(() => {

@@ -1,6 +1,6 @@
 /**
- * Where the focus is: in a `text` field, whose keys are text; on a `control`, which Enter and arrows belong to;
- * nowhere in particular, on the `page`; or `apart`, in a dialog or menu that has all keys to itself.
+ * Where the focus is: in a `text` field, where keys type text; on a `control`, which handles Enter and the arrow keys; on
+ * the `page` in general; or `apart`, in a dialog or menu that captures all keys.
  */
 export type FocusPlace = 'page' | 'control' | 'text' | 'apart'
 

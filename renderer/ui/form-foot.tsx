@@ -7,13 +7,13 @@ import type { failureSentence } from './text/failures'
 interface FormFootProps {
   failure: ReturnType<typeof failureSentence> | undefined
   onLeave(): void
-  /** The form has done its work, so leaving it takes nothing back. */
+  /** The form's action has completed, so leaving the form cancels nothing. */
   isDone?: boolean
-  /** The button that sends the form. */
+  /** The submit button. */
   children: ReactNode
 }
 
-/** The end of a form in the basket: why it failed, and its buttons. */
+/** The footer of a form in the basket, with its error message and buttons. */
 export function FormFoot({ failure, onLeave, isDone, children }: FormFootProps) {
   return (
     <>

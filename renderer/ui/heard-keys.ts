@@ -11,7 +11,7 @@ export type KeyListener = (typeof order)[number]
 export type HearKey = (event: KeyboardEvent) => boolean
 
 const listeners = new Map<KeyListener, HearKey>()
-/** For each replayed key, how many listeners in `order` have already had it. */
+/** For each replayed key, how many listeners in `order` have already received it. */
 const heardBy = new WeakMap<Event, number>()
 const firstPress = new WeakMap<Event, KeyboardEvent>()
 
@@ -23,7 +23,7 @@ function onKeyDown(event: KeyboardEvent) {
   event.stopImmediatePropagation()
 }
 
-/** When a key was pressed, however long it has waited since. */
+/** When a key was originally pressed, even if it has been queued since. */
 export function pressedAt(event: KeyboardEvent): number {
   const earlier = firstPress.get(event)
   return earlier ? pressedAt(earlier) : event.timeStamp
@@ -31,7 +31,7 @@ export function pressedAt(event: KeyboardEvent): number {
 
 const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock', 'Dead'])
 
-/** Whether the key only changes what the next key means. */
+/** Whether the key only modifies the next key. */
 export const isModifier = (event: KeyboardEvent): boolean => modifiers.has(event.key) || event.isComposing
 
 /** Registers `hear` for every key, at its place in `order`. Returns a function that removes it. */
@@ -46,7 +46,7 @@ export function hearKeys(as: KeyListener, hear: HearKey): () => void {
 
 const withdrawn = new WeakSet<Event>()
 
-/** These keys were a scanner's. A listener that has kept them for later does not replay them. */
+/** Marks these keys as scanner input, so that listeners that queued them do not replay them. */
 export function withdraw(events: readonly KeyboardEvent[]): void {
   for (const event of events) withdrawn.add(event)
   forgetKeys()
@@ -67,7 +67,7 @@ export function pressAgain(event: KeyboardEvent, by: KeyListener): void {
 }
 
 function actAsBrowser({ key, ctrlKey, altKey, metaKey, shiftKey }: KeyboardEvent, focused: Element) {
-  // Ctrl and Alt together are AltGr, which types characters.
+  // Ctrl+Alt is AltGr, which types characters.
   if (ctrlKey !== altKey || metaKey) return
   if (key === 'Tab') moveFocus(focused, shiftKey ? -1 : 1)
   else if (key === 'Enter' && focused instanceof HTMLElement && focused.matches('button, a')) focused.click()

@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
 
-/** The page of `docs/` that *Help* opens, and after `#` the anchor of one of its headings. */
+/** The page in `docs/` that *Help* opens, optionally followed by `#` and a heading anchor. */
 export type ManualPage = `${'counter' | 'office' | 'operating'}/${string}`
 
 const topics: ManualPage[] = []
 
-/** While a form is open, *Help* explains that form, and not its screen. */
+/** While a form is open, *Help* explains that form rather than its screen. */
 export function useHelpTopic(page: ManualPage | undefined): void {
   useEffect(() => {
     if (!page) return

@@ -10,8 +10,8 @@ import { useAction } from './use-action'
 import { focusProblem } from './use-form'
 
 /**
- * The form for an invitation code. The till switches to the new cluster at its next start.
- * @param startsAgain restart at once, since this till is not selling
+ * The form for an invitation code. The till switches to the new cluster the next time it starts.
+ * @param startsAgain restart immediately, since this till is not selling
  */
 export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: boolean; onJoined?(): void }) {
   const [code, setCode] = useState('')

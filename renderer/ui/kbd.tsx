@@ -16,7 +16,7 @@ const caps: Record<string, string> = {
   Backspace: '⌫',
 }
 
-/** A key or a chord as this computer's keyboard prints it: `Strg ↓`, `⌥ B`. */
+/** A key or chord as it is labelled on this computer's keyboard: `Strg ↓`, `⌥ B`. */
 export const printedKeys = (keys: string): string =>
   keys.replace(/(?<=\w)\+(?=.)/g, ' ').replace(/\w+/g, name => caps[name] ?? name)
 

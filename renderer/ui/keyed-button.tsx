@@ -7,9 +7,9 @@ interface KeyedButtonProps extends Omit<ButtonProps, 'onClick'> {
   onPress(): void
 }
 
-/** A button whose key works wherever the focus is. The second click of a double click does nothing. */
+/** A button whose shortcut works wherever the focus is. The second click of a double click is ignored. */
 export function KeyedButton({ onPress, ...button }: KeyedButtonProps) {
   usePageKeys({ [button.keys]: !button.busy && onPress }, { keepsFocus: true })
-  // The first click may have put a question on this button, which the second must not answer.
+  // The first click may have turned this button into a confirmation, which the second click must not accept.
   return <Button {...button} onClick={({ detail }) => detail < 2 && onPress()} />
 }

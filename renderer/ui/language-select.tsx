@@ -9,7 +9,7 @@ export function LanguageSelect(props: Omit<SelectProps<Language>, 'options'>) {
   return <Select {...props} options={options} />
 }
 
-/** The language of this computer, in the corner of a screen on which nobody is signed in. */
+/** The selector for this computer's language, shown in the corner of signed-out screens. */
 export function ComputerLanguage() {
   return (
     <div className="absolute top-3 right-3">

@@ -4,7 +4,7 @@ import { latinKey } from './latin-key'
 const option = (key: string, code: string, keyCode: number, isTyping = false) =>
   latinKey({ key, code, keyCode, altKey: true }, { onMac: true, isTyping })
 
-it('reads the letter under a Mac’s Option key, in the layout of the keyboard', () => {
+it('reads the letter pressed with a Mac’s Option key, according to the keyboard layout', () => {
   expect(option('®', 'KeyR', 82)).toBe('R')
   expect(option('Dead', 'KeyN', 229)).toBe('N')
   expect(option('Ω', 'KeyY', 90), 'German').toBe('Z')
@@ -12,12 +12,12 @@ it('reads the letter under a Mac’s Option key, in the layout of the keyboard',
   expect(option('PageUp', 'PageUp', 33)).toBe('PageUp')
 })
 
-it('lets a German Mac type an address and an amount into a field', () => {
+it('allows typing @ and € into a field on a German Mac', () => {
   expect([option('@', 'KeyL', 76, true), option('€', 'KeyE', 69, true)]).toEqual(['@', '€'])
   expect([option('@', 'KeyL', 76), option('ç', 'KeyC', 67, true)]).toEqual(['L', 'ç'])
 })
 
-it('leaves AltGr and other layouts as they are elsewhere, and reads Greek by its place', () => {
+it('leaves AltGr and other layouts unchanged on other platforms, and reads Greek keys by position', () => {
   const elsewhere = { onMac: false }
   expect(latinKey({ key: '@', code: 'KeyQ', keyCode: 81, altKey: true, ctrlKey: true }, elsewhere)).toBe('@')
   expect(latinKey({ key: 'a', code: 'KeyQ', keyCode: 65, altKey: true }, elsewhere)).toBe('a')

@@ -18,7 +18,8 @@ export function latinKey(press: LayoutKeyEvent, { onMac = isMac(), isTyping = is
   const isOption = onMac && altKey && !ctrlKey
   if (isOption && isTyping) return key
   if (isOption)
-    // The old key code follows the layout, so the key marked Z is Z in Germany too. A dead key has none.
+    // The legacy `keyCode` follows the layout, so the key marked Z is Z on a German keyboard too. A dead key has no such
+    // code.
     return (keyCode >= 65 && keyCode <= 90 ? String.fromCharCode(keyCode) : atItsPlace) ?? key
   const isOther = /^\p{L}$/u.test(key) && !/^\p{Script=Latin}$/u.test(key)
   return (isOther && atItsPlace) || key

@@ -2,7 +2,7 @@ import { type LeftOpen, leftOpenIn, statusOf } from '#shared/backups/left-open'
 import { formatMoney } from './text'
 import { leftOpenText as text } from './text/later'
 
-/** What a restore has left open, and what to do about it. */
+/** Lists the issues left unresolved by a restore, and what to do about them. */
 export function LeftOpenList({ open }: { open: LeftOpen | undefined }) {
   const status = statusOf(open)
   if (!open || !status) return null

@@ -8,7 +8,7 @@ export interface LiveTextProps {
 
 /**
  * A figure that changes many times a second. It is written straight into the DOM, without a React render. All such
- * figures are updated together five times a second, which is faster than anybody reads.
+ * figures are updated together five times a second, which is faster than anyone can read.
  */
 export function LiveText({ follow, text }: LiveTextProps) {
   const ref = useRef<HTMLSpanElement>(null)
@@ -30,7 +30,7 @@ export function LiveText({ follow, text }: LiveTextProps) {
   return <span ref={ref} />
 }
 
-/** The time between two updates of the figures. An isolated change is written at once. */
+/** The time between updates of the figures. An isolated change is written immediately. */
 const pictureMs = 200
 const due = new Set<() => void>()
 let writtenAt = 0

@@ -6,8 +6,8 @@ import { KeysWait } from './next-screen'
 type Exporting<Name extends string> = Record<Name, (props: any) => ReactNode>
 
 /**
- * A browser gets its scripts from the till, and asks for one that failed only after a reload. While the till is away a
- * reload cannot help, so the rest of the page stays and says what has happened.
+ * The browser loads its scripts from the till, and retries a failed one only after a reload. A reload cannot help while
+ * the till is unreachable, so delay the error and let the rest of the page report the outage.
  */
 async function failWhenTillAnswers(error: unknown): Promise<never> {
   while (!(await fetch(location.pathname, { cache: 'no-store' }).catch(() => undefined)))
@@ -16,9 +16,9 @@ async function failWhenTillAnswers(error: unknown): Promise<never> {
 }
 
 /**
- * A module's component, whose code is loaded at its first render.
- * @param Meanwhile stands in its place until then, with the same props. Without it, the nearest `Suspense` waits, as
- * the shell's do for all that a feature declares.
+ * A component whose module is loaded lazily, on first render.
+ * @param Meanwhile a fallback, rendered with the same props until then. Without it, the nearest `Suspense` boundary
+ * applies; the shell provides one for everything that a feature declares.
  */
 export function loadedLater<Name extends string, Module extends Exporting<Name>>(
   name: Name,
@@ -40,12 +40,12 @@ export function loadedLater<Name extends string, Module extends Exporting<Name>>
   return Later as Module[Name]
 }
 
-/** Leaves the place of a component empty while it loads. */
+/** An empty fallback for a component that is loading. */
 export const Nothing = () => null
 
 /**
- * A module's component, whose code is loaded beside the first script, and not at its first render. It is for a form
- * that a key opens: the next key must find it there, and waits if the code has not come yet.
+ * A component whose module is preloaded alongside the initial script, rather than on first render. Intended for forms
+ * opened by a shortcut: the next key press must reach the form, so it is queued if the code has not loaded yet.
  */
 export function loadedBeside<Name extends string, Module extends Exporting<Name>>(
   name: Name,

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { Callout } from './banner'
 import { failureSentence } from './text/failures'
 
-/** Stands in place of the acts that a restore has locked, with the words of their refusal. */
+/** Replaces the actions that a restore has locked, and shows their refusal message. */
 export function LockedCallout({ kind }: Pick<Lock, 'kind'>) {
   const { what, next } = failureSentence(new Refusal('LOCKED_AFTER_RESTORE', { kind }))
   return (

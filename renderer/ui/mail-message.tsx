@@ -19,18 +19,18 @@ export const MailTag = ({ state }: { state: MailState }) => (
 interface MailMessageProps {
   message: MailRow
   timeZone: string
-  /** What the message is about, where the screen does not say it. */
+  /** The message's subject, if the screen does not already show it. */
   about?: ReactNode
-  /** Further buttons. */
+  /** Additional buttons. */
   children?: ReactNode
 }
 
-/** An email in a list: where it goes, what has become of it, and what can be done about that. */
+/** An email in a list, with its recipient, delivery status and available actions. */
 export function MailMessage({ message, timeZone, about: subject, children }: MailMessageProps) {
   const { about, mailId, state, address, name, problem, changedAt, nextTryAt, isSettled } = message
   const act = useAction(async (how: 'again' | 'settle') => void (await terminal.mail[how]({ about, mailId })))
   const when = (instant: string) => dayAndTime(instant, Date.now(), timeZone)
-  // A forgotten message has no address any more.
+  // An erased message no longer has an address.
   const isOpen = address !== undefined && !isSettled
   const again = nextTryAt ? text.tryNow : isOpen && state === 'uncertain' && text.sendAgain
   const isTrouble = isOpen && (state === 'uncertain' || state === 'bounced')

@@ -13,8 +13,8 @@ export const menuItemLook = classes(
 export const menuLabelLook = 'px-2 py-1.5 text-meta text-ink-faint'
 
 /**
- * The panel that a `Menu.Trigger` opens, under its right end. After a choice with the pointer, the trigger does not get the
- * focus back: the next Enter is for the screen.
+ * The panel that a `Menu.Trigger` opens, right-aligned below it. After an item is clicked, the focus does not return to
+ * the trigger, so that the next Enter goes to the screen.
  */
 export function MenuPanel({ children }: { children: ReactNode }) {
   return (

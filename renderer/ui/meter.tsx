@@ -2,7 +2,7 @@ import { classes } from './classes'
 
 const tones = { calm: 'bg-ink-faint', accent: 'bg-accent-fill', warn: 'bg-warn-fill' }
 
-/** A thin bar that shows a share of a whole. Decorative: the figure stands beside it. */
+/** A thin bar that shows a proportion. Decorative, because the figure is shown beside it. */
 export function Meter({
   share,
   tone = 'calm',

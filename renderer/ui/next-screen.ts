@@ -3,19 +3,19 @@ import { hearKeys, isModifier, pressAgain } from './heard-keys'
 import { createTypeAhead, inTime, longestWaitMs } from './type-ahead'
 
 /*
- * Keys that follow a scan, or Enter in a search, are meant for the screen that this opens. They wait for that screen:
- * the screen that is being left would do something else with them.
+ * Keys typed after a scan, or after Enter in a search, are meant for the screen that is about to open. They are queued
+ * until it does, because the current screen would misinterpret them.
  */
 
 const arrivals = new Set<Promise<boolean>>()
 
-/** Keys wait until `arrival` settles. If it settles to false or takes too long, they are forgotten. */
+/** Queues keys until `arrival` settles. If it resolves to false or times out, they are discarded. */
 export function keysWaitFor(arrival: Promise<boolean>): void {
   const limited = inTime(arrival, longestWaitMs).finally(() => arrivals.delete(limited))
   arrivals.add(limited)
 }
 
-/** Stands in for a screen that is still loading: keys wait for as long as this is rendered. */
+/** A placeholder for a screen that is still loading. Keys are queued for as long as it is rendered. */
 export function KeysWait(): null {
   useLayoutEffect(() => {
     let arrive = () => {}
@@ -29,7 +29,7 @@ export function KeysWait(): null {
   return null
 }
 
-/** Keeps keys for the next screen, until the function that is returned is called. */
+/** Queues keys for the next screen until the returned function is called. */
 export function keepKeysForNextScreen(onForgotten: () => void): () => void {
   const typeAhead = createTypeAhead({ onForgotten })
   return hearKeys('next-screen', event => {

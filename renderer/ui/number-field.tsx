@@ -1,6 +1,6 @@
 import { TextField, type TextFieldProps } from './field'
 
-/** A whole number as it is typed; `typedCount` reads it. */
+/** A text field for a whole number; `typedCount` parses it. */
 export function NumberField(field: TextFieldProps) {
   return <TextField inputMode="numeric" autoComplete="off" {...field} className="figures text-right" />
 }

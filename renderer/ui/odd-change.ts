@@ -1,6 +1,6 @@
 import { isOddChange } from '#shared/drawers/plausible'
 import { commonText, formatMoney } from './text'
 
-/** The question about cash that nobody would hand over, if this is such cash. */
+/** The confirmation prompt for an implausible amount of change, or false if the amount is plausible. */
 export const changeWarning = (changeMinor: number, currency: string): string | false =>
   isOddChange(changeMinor, currency) && commonText.doubt.change(formatMoney(changeMinor, currency))

@@ -7,7 +7,7 @@ beforeEach(() => {
   isAnswerAgain(press('F12', 0))
 })
 
-it('takes a key that answered a question for one answer, however quickly the next question comes', () => {
+it('treats a quick double press as one answer, however soon the next prompt appears', () => {
   isAnswerAgain(press('N', 1_000))
   carriesOut(press('N', 1_000))
   answersQuestion()
@@ -16,7 +16,7 @@ it('takes a key that answered a question for one answer, however quickly the nex
   expect(isAnswerAgain(press('N', 1_500))).toBe(false)
 })
 
-it('hears the same key again behind another one, and any that answered nothing', () => {
+it('accepts a repeated key after a different key, or if it did not answer a prompt', () => {
   carriesOut(press('Enter', 1_000))
   answersQuestion()
   expect(isAnswerAgain(press('F1', 1_050))).toBe(false)
@@ -25,14 +25,14 @@ it('hears the same key again behind another one, and any that answered nothing',
   expect(isAnswerAgain(press('F1', 1_250))).toBe(false)
 })
 
-it('takes Enter, F1, Enter for two presses, also when the first Enter had to wait for its turn', () => {
+it('treats Enter, F1, Enter as separate presses, even if the first Enter was queued', () => {
   for (const key of ['Enter', 'F1']) isAnswerAgain(press(key, 9_000))
   carriesOut(press('Enter', 9_000))
   answersQuestion()
   expect(isAnswerAgain(press('Enter', 9_200))).toBe(false)
 })
 
-it('takes the same key after a click for a press of its own', () => {
+it('treats the same key after a click as a separate press', () => {
   isAnswerAgain(press('Enter', 20_000))
   carriesOut(press('Enter', 20_000))
   answersQuestion()

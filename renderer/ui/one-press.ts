@@ -9,7 +9,7 @@ interface TimedChord {
 }
 
 let latest: TimedChord | undefined
-/** The key that was pressed last. It differs from `latest` while earlier keys wait for their turn. */
+/** The key that was pressed last. It differs from `latest` while earlier keys are still queued. */
 let lastPressed: string | undefined
 let answer: TimedChord | undefined
 
@@ -32,7 +32,7 @@ export function isAnswerAgain(event: KeyboardEvent): boolean {
   return isAgain
 }
 
-/** Records a click. Two presses with a click between them are two. */
+/** Records a click. Key presses separated by a click are never treated as a double press. */
 export function clicksBetween(): void {
   lastPressed = undefined
 }

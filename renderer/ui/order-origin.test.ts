@@ -10,6 +10,6 @@ it.each([
   ['/reports', list, true],
   [list, '/reports', false],
   ['/customers/of/ruth', '/customers', false],
-])('a step from %s to %s keeps the way back to a report: %s', (from, to, isKept) => {
+])('navigating from %s to %s keeps the back link to a report: %s', (from, to, isKept) => {
   expect(keepsOrigin(list, from, to)).toBe(isKept)
 })

@@ -3,17 +3,17 @@ import { useHashLocation } from 'wouter/use-hash-location'
 
 let origin: { path: string; name: string; chosen?: string | undefined } | undefined
 
-/** The list from which the open order or customer was reached, unless that is their own search. */
+/** The list from which the current order or customer was opened, unless it was the order or customer search. */
 export const orderOrigin = () => origin
 
-/** The list shows this row again when the user comes back from its order. */
+/** Remembers the selected row, so that the list shows it again when the user returns from the order. */
 export function keepChoice(chosen: string): void {
   if (origin) origin = { ...origin, chosen }
 }
 
 let lent: { orderId: string; path: string; name: string } | undefined
 
-/** The counter takes an order's card payment, and then leads back to the order's list. */
+/** Remembers the order's list while the counter takes a card payment, so that the user can return to it afterwards. */
 export function lendToCounter(orderId: string): void {
   lent = origin && { ...origin, orderId }
 }
@@ -22,7 +22,10 @@ export const originOfLent = (orderId: string | undefined) => (lent?.orderId === 
 
 const isDetail = (address: string) => /^\/(orders|customers\/of)\//.test(address)
 
-/** The way back to `list` lasts among orders and customers, and from there to the list's screen in the top bar. */
+/**
+ * The back link to `list` survives navigation between orders and customers, and from there to the list's screen in the
+ * top bar.
+ */
 export const keepsOrigin = (list: string, from: string, to: string) =>
   to === list || isDetail(to) || (isDetail(from) && list.startsWith(`${to}/`))
 
@@ -31,7 +34,7 @@ function forgetElsewhere({ oldURL }: HashChangeEvent) {
     origin = undefined
 }
 
-/** Orders and customers that are opened from this page, by a link or by a scan, lead back to it and its filter. */
+/** Makes orders and customers opened from this page, by link or by scan, link back to the page with its filter. */
 export function useAsOrderOrigin(name: string): void {
   const [path] = useHashLocation()
   useEffect(() => {

@@ -14,11 +14,14 @@ export type Overlay =
 
 export interface OverlayState {
   open: Overlay | undefined
-  /** The text typed since the palette was requested. */
+  /** The text typed since the command palette was requested. */
   text: string
-  /** A letter has opened the palette. It then only finds, so that a surname and Enter run no action. */
+  /**
+   * The palette was opened by typing a letter. It then only searches, so that a surname followed by Enter cannot run an
+   * action.
+   */
   onlyFinds: boolean
-  /** Enter was pressed after the text, and the palette does not know its first match yet. */
+  /** Enter was pressed before the palette had its first match. */
   isEntered: boolean
 }
 

@@ -9,7 +9,7 @@ interface OwnPasswordFieldProps {
   value: string
   onValue(value: string): void
   error: string | undefined
-  /** A demo tells its passwords. */
+  /** The password to display in a demo. */
   demoPassword?: string | undefined
   state: ActionState
   ref?: Ref<HTMLInputElement>

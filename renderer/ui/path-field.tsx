@@ -12,7 +12,7 @@ interface PathFieldProps extends Omit<TextFieldProps, 'tool' | 'ref'> {
   onPicked?(path: string): void
 }
 
-/** A folder or file on the till's computer, with the system's picker on the desktop. The core reads what is typed. */
+/** A field for a folder or file on the till's computer, with the system's picker on the desktop. The core parses typed paths. */
 export function PathField({ kind, onPicked, ...field }: PathFieldProps) {
   const input = useRef<HTMLInputElement>(null)
   const desktop = window.ticketcd

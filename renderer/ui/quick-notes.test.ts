@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { quickTenders } from './quick-notes'
 
 describe('quickTenders', () => {
-  it('offers the exact sum and what people hand over, with the change of each', () => {
+  it('offers the exact amount and likely tenders, each with its change', () => {
     expect(quickTenders(5_900, 'EUR')).toEqual([
       { tenderedMinor: 5_900, changeMinor: 0 },
       { tenderedMinor: 6_000, changeMinor: 100 },
@@ -11,7 +11,7 @@ describe('quickTenders', () => {
     ])
   })
 
-  it('offers only the exact sum when nothing is due', () => {
+  it('offers only the exact amount when nothing is due', () => {
     expect(quickTenders(0, 'EUR')).toEqual([{ tenderedMinor: 0, changeMinor: 0 }])
   })
 })

@@ -7,7 +7,7 @@ export interface CashTender {
   changeMinor: number
 }
 
-/** The exact sum first, then the amounts that a customer is likely to hand over. */
+/** The exact amount first, then the amounts that a customer is likely to hand over. */
 export function quickTenders(totalMinor: number, currency: string): CashTender[] {
   return [totalMinor, ...likelyTenders(totalMinor, currency)].map(tenderedMinor => ({
     tenderedMinor,
@@ -15,7 +15,7 @@ export function quickTenders(totalMinor: number, currency: string): CashTender[]
   }))
 }
 
-/** Buttons for the exact sum and for the likely amounts handed over, each with its change. */
+/** Buttons for exact cash and for the amounts likely to be tendered, each with its change. */
 export function QuickNotes(props: {
   totalMinor: number
   currency: string

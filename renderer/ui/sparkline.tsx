@@ -1,7 +1,7 @@
 export interface SparklineProps {
-  /** From left to right, evenly apart; a gap where nothing is known. */
+  /** Evenly spaced from left to right. An undefined value leaves a gap. */
   values: readonly (number | undefined)[]
-  /** Drawn as a dashed line: above it something is wrong. */
+  /** The warning threshold, drawn as a dashed line. */
   limit?: number | undefined
   className?: string
 }
@@ -11,7 +11,7 @@ const height = 28
 /** With fewer values, the line begins further to the right instead of being stretched. */
 const valuesAcross = 60
 
-/** A small curve of the latest values. The caller shows the figures beside it. */
+/** A small line chart of the latest values. The caller shows the figures beside it. */
 export function Sparkline({ values, limit, className }: SparklineProps) {
   const known = values.filter(value => value !== undefined)
   const highest = Math.max(...known, 0)

@@ -1,7 +1,7 @@
 import { LoaderCircle } from 'lucide-react'
 import { classes } from './classes'
 
-/** A sign of waiting that stays invisible for the first 200 ms. Decorative: say in words what is waited for. */
+/** A spinner that stays invisible for the first 200 ms. It is decorative, so describe the wait in text as well. */
 export function Spinner({ size = 16 }: { size?: number }) {
   return (
     <span className="inline-flex animate-appear motion-reduce:animate-none" aria-hidden>

@@ -10,6 +10,6 @@ it.each([
   [{ keptTickets: 0, keptGoods: 1, returnedMinor: 20_00 }, 'tickets'],
   [{ keptTickets: 0, returnedMinor: 20_00, leftAsDonationMinor: 20_00 }, 'returned'],
   [{ keptTickets: 0, returnedMinor: 20_00, dueBackMinor: 20_00 }, 'returned'],
-])('calls a sale refunded only if money has gone back: %o', (row, word) => {
+])('labels a sale as refunded only if money has been paid back: %o', (row, word) => {
   expect(refundedOf({ dueBackMinor: 0, events: ['gala'], ...row })).toBe(word)
 })

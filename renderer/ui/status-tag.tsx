@@ -36,7 +36,10 @@ type Returns = Pick<
   'returnedMinor' | 'dueBackMinor' | 'keptTickets' | 'keptGoods' | 'leftAsDonationMinor'
 > & { events: readonly unknown[] }
 
-/** How much of a sale has come back. It is only `returned` while its money is due, or if the guest has donated that. `tickets`: only goods are left. */
+/**
+ * How much of a sale has been refunded. The result is just `returned` while the refund is still due, or if the customer
+ * donated it. `tickets` means that only goods remain.
+ */
 export function refundedOf(row: Returns): Refunded {
   const isDonated = row.returnedMinor > 0 && paidBackMinor(row) === 0
   if (row.keptTickets + (row.keptGoods ?? 0) === 0)
@@ -46,7 +49,7 @@ export function refundedOf(row: Returns): Refunded {
   return isDonated ? 'partly-returned' : 'partly'
 }
 
-/** What a customer has got back, without what they left as a donation. */
+/** The amount refunded to the customer, excluding anything they left as a donation. */
 export const paidBackMinor = ({ returnedMinor, leftAsDonationMinor = 0 }: Returns): number =>
   Math.max(0, returnedMinor - leftAsDonationMinor)
 
@@ -71,18 +74,18 @@ export const statusWords = (status: OrderStatus, refunded: Refunded): string =>
       }[refunded]
     : stateWords[status]
 
-/** An imported order that a file has left without tickets. */
+/** Whether an import file has cancelled all the tickets of an imported order. */
 export const isCancelledByFile = ({ terminalId, status, events }: OrderRow): boolean =>
   terminalId === tillElsewhere && status === 'released' && events.length === 0
 
-/** An order's state as words and a shape; the colour only supports them. */
+/** An order's status as text and a shape. The colour only reinforces them. */
 export function StatusTag(props: {
   status: OrderStatus
   invoiced: boolean
   /** Whether part or all of the money was refunded. */
   refunded?: Refunded
   dueBack?: boolean
-  /** It was imported, and a file has cancelled all its tickets. */
+  /** The order was imported, and an import file has cancelled all its tickets. */
   isCancelled?: boolean
 }) {
   const { status, invoiced, refunded, dueBack = false } = props

@@ -1,12 +1,12 @@
 const pressable = 'button, a'
 
-/** What a button is called. Figures are left out, because a click on a price or a stepper changes them. */
+/** A button's label. Digits are ignored, because clicking a price or a stepper changes them. */
 const nameOf = (button: Element) => (button.textContent ?? '').replace(/[^\p{L}]/gu, '')
 
 /**
- * The first click of a double click can put another button under the pointer, such as *Charged* where *Card* was. Nobody has
- * seen that button yet, so the second click does not press it. Nor does it press the same button again inside `data-one-click`,
- * where a second press would mean something else.
+ * The first click of a double click can put another button under the pointer, such as *Charged* where *Card* was. The
+ * user has not seen that button yet, so the second click is ignored. It is also ignored on the same button inside
+ * `data-one-click`, where a second press would mean something else.
  */
 export function ignoreStrayClicks(): void {
   let first: { button: Element; name: string } | undefined

@@ -1,28 +1,28 @@
 /*
- * Enter ends a search or a form, and it also moves money. An Enter that the hand made before the eye had seen the screen
- * must not do the second, so whatever moves money asks here first.
+ * Enter submits a search or a form, but it also moves money. An Enter pressed before the user has seen the screen must
+ * not move money, so any action that does checks here first.
  */
 
-/** Nobody reads a screen, or has a card charged, within this time. */
+/** Too short a time to read a screen or charge a card. */
 const slipMs = 700
 
-/** After this time the user has seen that a key did nothing. */
+/** After this long, the user is assumed to have noticed that a key did nothing. */
 const ignoredForMs = 10_000
 
 const strays = new WeakSet<Event>()
-/** When Enter or F9 was pressed, if no key or click has come since. */
+/** When Enter or F9 was pressed, if there has been no key press or click since. */
 let leadAt: number | undefined
-/** When a key did nothing, if only digits have come since. */
+/** When a key was ignored, if only digits have been typed since. */
 let ignoredAt: number | undefined
 let handled: KeyboardEvent | undefined
 
-/** Whatever keys came before, the next Enter is meant: after a click, and after a scanner's keys. */
+/** Treats the next Enter as deliberate, whatever keys came before. Called after a click or a scan. */
 export function forgetKeys(): void {
   leadAt = undefined
   ignoredAt = undefined
 }
 
-/** Notes the key that is being handled. @param first its first press, if the key has waited and is now replayed */
+/** Records the key being handled. @param first the original event, if the key was queued and is being replayed */
 export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, timeStamp } = event
   const isEnter = key === 'Enter' && !ctrlKey && !metaKey
@@ -30,17 +30,17 @@ export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
   const wasIgnored = ignoredAt !== undefined && timeStamp - ignoredAt < ignoredForMs
   if (isEnter && (isHasty || wasIgnored)) strays.add(event)
   handled = event
-  // A sum behind a key that did nothing is meant for the same missing thing.
+  // An amount typed after an ignored key belongs to the same action that never started.
   ignoredAt = wasIgnored && /^[\d.,]$/.test(key) ? timeStamp : undefined
   if (!first) leadAt = isEnter || key === 'F9' ? timeStamp : undefined
   window.addEventListener('pointerdown', forgetKeys, { capture: true, once: true })
 }
 
-/** The key that is being handled did nothing, so an Enter behind it is meant for something that is not there. */
+/** Records that the current key was ignored, so an Enter after it is meant for an action that never started. */
 export function noteIgnoredKey(): void {
   ignoredAt = handled?.eventPhase === Event.NONE ? undefined : handled?.timeStamp
 }
 
-/** Whether the key that is being handled is an Enter at once after Enter or F9, or behind a key that did nothing. */
+/** Whether the current key is an Enter pressed straight after Enter or F9, or after an ignored key. */
 export const isStrayEnter = (): boolean =>
   handled !== undefined && handled.eventPhase !== Event.NONE && strays.has(handled)

@@ -13,12 +13,12 @@ export interface DataTableColumn<Row> {
   /** Use `end` for numbers. */
   align?: 'start' | 'end'
   className?: string
-  /** A small window leaves this column out. */
+  /** Hides this column in a small window. */
   isSpare?: boolean
 }
 
 export interface TableProps<Row> {
-  /** What the table shows, read out before it. */
+  /** The table's caption, which screen readers announce first. */
   caption: string
   columns: readonly DataTableColumn<Row>[]
   rows: readonly Row[]
@@ -27,7 +27,7 @@ export interface TableProps<Row> {
   empty?: ReactNode
 }
 
-/** A dense table whose head stays in view; it fills its parent and scrolls inside it. */
+/** A dense table with a sticky header. It fills its parent and scrolls inside it. */
 export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps<Row>) {
   // A screen reader could not tell two regions of the same name apart.
   const role = use(CardTitle) === caption ? 'group' : undefined
@@ -36,7 +36,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
       className="min-h-0 grow overflow-auto print:overflow-visible"
       role={role}
       aria-label={caption}
-      // What scrolls must be reachable by keyboard.
+      // Scrollable content must be reachable by keyboard.
       tabIndex={0}
     >
       <table className="w-full border-separate border-spacing-0">
@@ -70,7 +70,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
   )
 }
 
-/** A row is drawn again only when it or the columns are new. */
+/** A row re-renders only when its data or the columns change. */
 const TableRow = memo(PlainRow) as typeof PlainRow
 
 function PlainRow<Row>({ row, columns }: { row: Row; columns: readonly DataTableColumn<Row>[] }) {

@@ -8,7 +8,7 @@ type TextAreaProps = Pick<TextFieldProps, 'label' | 'value' | 'onValue' | 'hint'
   className?: string
 }
 
-/** Labelled lines of text. */
+/** A labelled multi-line text field. */
 export function TextArea({ label, value, onValue, hint, error, name, rows = 3, className }: TextAreaProps) {
   return (
     <Field.Root invalid={error !== undefined} className="grid content-start gap-1">

@@ -8,10 +8,10 @@ interface Says<Missing, TooLong> {
 }
 
 /**
- * Checks typed text against the contract's rule, so that a form reports a problem before the terminal does and the
- * lengths are defined only once. Surrounding spaces do not count.
+ * Validates typed text against the contract's schema, so that a form reports a problem before the terminal does and the
+ * lengths are defined only once. Leading and trailing spaces are ignored.
  *
- * @param rule the contract's schema, such as `houseSettings.shape.name`
+ * @param rule the contract's schema, such as `venueSettings.shape.name`
  */
 export function textProblem<Missing, TooLong>(
   rule: TextRule,

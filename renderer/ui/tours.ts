@@ -5,19 +5,19 @@ import { counterPath } from './paths'
 
 export type DemoUser = Welcome['demoUsers'][number]
 
-/** One of the demo's three ways in: a person, and the screen on which they land. */
+/** One of the demo's three entry points: a user, and the screen they land on. */
 export interface Tour {
   role: 'cashier' | 'manager' | 'admin'
   Icon: LucideIcon
   user: DemoUser
   /**
-   * @param events sorted by their start
-   * @param waiting the performance of a basket that is open, or else the one that the counter showed last
+   * @param events sorted by start time
+   * @param waiting the performance of an open basket, or else the one that the counter last showed
    */
   path(events: readonly AnnouncedEvent[], waiting?: string): string
 }
 
-/** Enough for a newcomer's trials and for the second cashier, who leaves the last places alone. */
+/** Enough places for a new user to experiment with and for the second cashier, who never sells the last few. */
 const roomyPlaces = 200
 
 function roomyCounter(events: readonly AnnouncedEvent[], waiting?: string): string {
@@ -35,7 +35,7 @@ const ways: readonly Omit<Tour, 'user'>[] = [
   { role: 'admin', Icon: Activity, path: () => '/cluster/health' },
 ]
 
-/** Each way is taken by the first user of its role. A real venue has no such users, and so no tours. */
+/** Each tour uses the first demo user with its role. A real venue has no demo users, and so no tours. */
 export const toursOf = (users: readonly DemoUser[]): Tour[] =>
   ways.flatMap(way => {
     const user = users.find(({ role }) => role === way.role)

@@ -1,25 +1,25 @@
-/** A user input that may have to wait for its turn: a key or a click. */
+/** A user input that may have to be queued: a key press or a click. */
 export interface TypeAheadAction {
-  /** The promise that the act must wait for now, if any. It resolves to whether the queued acts still apply. */
+  /** The promise that this input must currently wait for, if any. It resolves to whether the queued inputs still apply. */
   awaited(): Promise<boolean> | undefined
   carryOut(): void
 }
 
 export interface TypeAheadOptions {
-  /** Settles when the screen shows what the last act did: a form that it opened has the focus then. */
+  /** Settles once the last input's effect is rendered, so any form that it opened has the focus. */
   shown?(): Promise<unknown>
-  /** Called when acts are dropped because the awaited request was refused or timed out, to tell the cashier. */
+  /** Called to notify the cashier when inputs are dropped because the awaited request was refused or timed out. */
   onForgotten(): void
-  /** The longest wait. After a longer one, the cashier should look at the screen first. */
+  /** The maximum wait. After that long, the cashier should check the screen before continuing. */
   longestMs?: number
 }
 
 export interface TypeAhead {
   /** @returns whether `act` was queued; if not, the caller must carry it out */
   keep(act: TypeAheadAction): boolean
-  /** Whether any act is queued. */
+  /** Whether any input is queued. */
   isKeeping(): boolean
-  /** Drops the queued acts. */
+  /** Drops the queued inputs. */
   forget(): void
 }
 
@@ -28,16 +28,16 @@ export const longestWaitMs = 5_000
 const nextTask = () => new Promise(resolve => setTimeout(resolve))
 
 /**
- * A practised cashier is faster than the cluster. An act that comes before an answer waits for it, and later acts queue
- * behind it. Each is then carried out in order, as if it had been done slowly.
+ * A practised cashier is faster than the cluster. An input that arrives before a response waits for it, and later inputs
+ * queue behind it. They are then carried out in order, as if they had been entered slowly.
  */
 export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
   const { shown = nextTask, onForgotten, longestMs = longestWaitMs } = options
   let kept: TypeAheadAction[] = []
   let isCarryingOut = false
-  /** An act was carried out in this turn of the event loop, and the screen does not show it yet. */
+  /** An input was carried out in this turn of the event loop, and its effect is not rendered yet. */
   let isFresh = false
-  /** A queued key is pressing a button now. That click is the same act, and does not queue again. */
+  /** A queued key is currently pressing a button. The resulting click is the same input, and must not be queued again. */
   let isInAct = false
 
   function forget() {
@@ -46,7 +46,7 @@ export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
     onForgotten()
   }
 
-  /** @param first the promise that the first queued act waits for */
+  /** @param first the promise that the first queued input waits for */
   async function carryOutAll(first: Promise<boolean> | undefined) {
     let coming = first
     for (;;) {
@@ -63,7 +63,7 @@ export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
       } finally {
         isInAct = false
       }
-      // Asked at once: a refusal that comes while the screen is drawn must not be missed.
+      // Get the promise immediately, so that a refusal that arrives during rendering is not missed.
       coming = others[0]?.awaited()
     }
   }
@@ -93,7 +93,7 @@ export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
   }
 }
 
-/** What `answer` settles to, or false when that takes longer than `ms`. */
+/** Resolves to the result of `answer`, or to false if that takes longer than `ms`. */
 export function inTime(answer: Promise<boolean>, ms: number): Promise<boolean> {
   return new Promise(resolve => {
     const timer = setTimeout(() => resolve(false), ms)

@@ -8,8 +8,8 @@ export interface TypedDayProps extends TextFieldProps {
   /** The formatted value, shown while the user is not typing. */
   written: string
   /**
-   * Parses a text. Returns undefined for an unreadable text, which is then passed on as typed.
-   * @param before the value when the typing began. What a half-typed text happened to mean must not count.
+   * Parses the text. Returns undefined for invalid text, which is then passed on as typed.
+   * @param before the value before typing began, so that partly typed text does not affect the result
    */
   read(typed: string, before: string): string | undefined
   /** The day of the value, `2026-11-20`, where the calendar opens. */
@@ -18,7 +18,7 @@ export interface TypedDayProps extends TextFieldProps {
   most?: string | undefined
 }
 
-/** A day that is typed as people write it, or taken from a calendar. */
+/** A date field that accepts everyday date formats or a pick from a calendar. */
 export function TypedDay({ written, read, day, least, most, ...field }: TypedDayProps) {
   const { onValue, onBlur } = field
   const [typed, setTyped] = useState<string>()

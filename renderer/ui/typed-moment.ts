@@ -6,10 +6,10 @@ import { catalogue } from './text/language'
 
 const toEnglish = toEnglishFrom(catalogue)
 
-/** Reads a date and time that was typed in this page's language, or in English. */
+/** Parses a date and time typed in this page's language or in English. */
 export const readTyped: typeof readLocal = (typed, now, before) => readLocal(toEnglish(typed), now, before)
 
-/** The question that must be answered before a typed moment is used, if there is one. */
+/** The clarifying question, if any, that must be answered before a typed date and time can be used. */
 export function questionAbout(typed: string, now: string, needsTime = false): string | undefined {
   const read = readMoment(toEnglish(typed), now)
   if (!read) return undefined

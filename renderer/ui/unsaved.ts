@@ -1,13 +1,13 @@
-/** What has been typed into forms and is not saved. The window asks before it closes over that. */
+/** Tracks unsaved form input. The window asks for confirmation before closing if there is any. */
 
-/** For each draft that waits, the address of its screen. */
+/** The path of the screen that each unsaved draft belongs to. */
 export const draftScreens = new Map<string, string>()
 
 type TextInputElement = HTMLInputElement | HTMLTextAreaElement
-/** The fields that somebody has typed into since their form was last sent, each with its text before that. */
+/** The fields edited since their form was last submitted, each with its original text. */
 const typedInto = new Map<TextInputElement, string>()
 
-/** The counter keeps its own sale, some forms keep their own drafts, and nobody misses a search or a password. */
+/** The counter persists its own sale, some forms persist their own drafts, and searches and passwords are not worth keeping. */
 const isWorthKeeping = (field: TextInputElement) =>
   field.closest('main form:not([data-keeps-draft])') &&
   !field.matches('[type=password], search *') &&
@@ -23,18 +23,19 @@ function forgetForm({ target }: Event) {
   for (const field of typedInto.keys()) if (field.form === target) typedInto.delete(field)
 }
 
-/** The address of a screen with unsaved changes, if there is one: the one in view, if it has any. */
+/** The path of a screen with unsaved changes, if any. Prefers the current screen. */
 export function unsavedScreen(): string | undefined {
   const screens = [...draftScreens.values()]
   const isTyped = [...typedInto].some(([field, before]) => field.isConnected && field.value !== before)
   return isTyped || screens.includes(location.hash) ? location.hash : screens[0]
 }
 
-/** For as long as somebody is signed in. @returns a function that stops it */
+/** Warns about unsaved changes on closing. Runs while a user is signed in. @returns a function that stops it */
 export function askAboutUnsaved(): () => void {
   const stopping = new AbortController()
   const { signal } = stopping
-  // The page reloads itself for another language or a training. It has decided by then, so it cannot take no for an answer.
+  // The page reloads itself to switch language or training mode. It is already committed by then, so the reload must not
+  // be cancelled.
   let isReloading = false
   globalThis.navigation?.addEventListener(
     'navigate',
@@ -45,7 +46,7 @@ export function askAboutUnsaved(): () => void {
     const screen = unsavedScreen()
     if (screen === undefined || isReloading) return
     event.preventDefault()
-    // The form comes into view. A page cannot navigate during this event.
+    // Bring the form into view. This is deferred because a page cannot navigate during this event.
     if (screen !== location.hash) setTimeout(() => location.assign(screen))
   }
   window.addEventListener('beforeinput', noteField, { capture: true, signal })

@@ -3,15 +3,15 @@ import { useEffect, useRef, useState } from 'react'
 export const bytesOf = async (content: Blob) => new Uint8Array(await content.arrayBuffer())
 
 function fileIn(data: DataTransfer | null, pastedName: string): File | undefined {
-  // A spreadsheet puts a picture of the cells on the clipboard too.
+  // A spreadsheet also puts an image of the copied cells on the clipboard.
   const [file] = data?.files ?? []
   const cells = data?.getData('text/plain')
   return cells && (!file || file.type.startsWith('image/')) ? new File([cells], pastedName) : file
 }
 
 /**
- * Takes a file from `bring`, and whatever is dropped or pasted anywhere in the window.
- * @param opened reads a file. Until it has, `brought` has only the name
+ * Accepts a file passed to `bring`, or anything dropped or pasted anywhere in the window.
+ * @param opened reads a file. Until it resolves, `brought` contains only the name
  */
 export function useBroughtFile<Opened extends { name: string }>(
   opened: (content: File, sheet?: string) => Promise<Opened>,

@@ -1,11 +1,11 @@
 import { type RefObject, useEffect } from 'react'
 import { focusPlace } from './focus-place'
 
-/** Whether a key types a letter or a digit. Ctrl and Alt together are AltGr. */
+/** Whether a key types a letter or a digit. Ctrl+Alt is AltGr. */
 export const isWriting = ({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean =>
   /^[\p{L}\d]$/u.test(key) && ctrlKey === altKey && !metaKey
 
-/** Gives a page's search field the letters and digits that no other field or dialog would take. */
+/** Sends typed letters and digits to the page's search field, unless another field or a dialog would take them. */
 export function useFieldTakesTyping(field: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
     function onKey(key: KeyboardEvent) {

@@ -6,7 +6,7 @@ const answers = new Set<Promise<boolean>>()
 /** The pending answer to a submitted counter form. Resolves to whether its action succeeded. */
 export const awaitedForm = (): Promise<boolean> | undefined => [...answers][0]
 
-/** Keys that are pressed from now on wait for `answer`. If it is false, they are forgotten. */
+/** Queues keys from now until `answer` settles. If it resolves to false, they are discarded. */
 export function keysWaitForForm(answer: Promise<boolean>): Promise<boolean> {
   const pending = answer.finally(() => answers.delete(pending))
   answers.add(pending)

@@ -3,12 +3,12 @@ import { flushSync } from 'react-dom'
 import { useAction } from './use-action'
 import { useKeptDraft } from './use-kept-draft'
 
-/** What is wrong with a form, by the name of the field. */
+/** A form's validation errors, by field name. */
 export type FormProblems = Partial<Record<string, string>>
 
 /**
- * Shows a form's problems from its first Enter on, and sends it only when it has none.
- * @param send gets the value of the button that was pressed
+ * Shows a form's validation errors after the first submit attempt, and submits only when there are none.
+ * @param send receives the value of the button that was pressed
  */
 export function useChecked<Found extends FormProblems>(
   findProblems: () => Found,
@@ -34,13 +34,13 @@ interface FormOptions<Draft, Made> {
   problemsOf(draft: Draft): FormProblems
   send(draft: Draft): Promise<Made>
   onFailed?(): void
-  /** Under this name the draft outlasts a visit to another screen. */
+  /** The key under which the draft is kept while the user is on another screen. */
   keptAs?: string | undefined
-  /** A draft that was edited while it was being sent stays. For forms that can safely be sent twice. */
+  /** Keeps a draft that was edited while it was being sent. For forms that can safely be sent twice. */
   keepsEdits?: boolean
 }
 
-/** A form with its draft. After a successful send it is blank again, and `made` is the answer until the next Enter. */
+/** A form with its draft. A successful submit clears it, and `made` holds the response until the next submit. */
 export function useForm<Draft extends object, Made>({
   blank,
   problemsOf,
@@ -63,7 +63,7 @@ export function useForm<Draft extends object, Made>({
     async () => (await run()) || onFailed?.(),
   )
   const set = (part: Partial<Draft>) => setDraft(before => ({ ...before, ...part }))
-  /** What a control needs to show and change one field. */
+  /** The props that bind a control to one field. */
   const field = <Name extends keyof Draft & string>(name: Name) => ({
     name,
     value: draft[name],

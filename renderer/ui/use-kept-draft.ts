@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react'
 const drafts = new Map<string, unknown>()
 
 /**
- * The draft of a form for something new. It is there again after a visit to another screen.
- * @param name of the form; without one, nothing is kept
+ * The draft of a form that creates something. It survives navigating to another screen and back.
+ * @param name identifies the form; without it, nothing is kept
  */
 export function useKeptDraft<Draft>(name: string | undefined, blank: () => Draft) {
   const [untouched, setUntouched] = useState(blank)

@@ -4,13 +4,16 @@ import { counterText } from './text'
 
 const openPanels = new Set<(key: string | undefined) => void>()
 
-/** Has the open panel say that nobody took this key, and hold the next Enter back. Without a key, it stops saying so. */
+/** Makes the open panel report that this key was not handled, and block the next Enter. Passing undefined clears the message. */
 export function tellIdleKey(key: string | undefined): void {
   if (key && openPanels.size > 0) noteIgnoredKey()
   for (const tell of openPanels) tell(key)
 }
 
-/** For a panel whose Enter moves money: `isMeant` checks the key, and `refusal` says why the last one did nothing. */
+/**
+ * For a panel where Enter moves money: `isMeant` checks that the key press was deliberate, and `refusal` explains why the
+ * last one was ignored.
+ */
 export function useMeantEnter(): { isMeant(): boolean; refusal: ReactNode } {
   const [wasStray, setStray] = useState(false)
   const [idleKey, setIdleKey] = useState<string>()

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-/** The time (epoch milliseconds), renewed as each whole `stepMs` of the clock begins. */
+/** The current time (epoch milliseconds), updated at each multiple of `stepMs`. */
 export function useNow(stepMs: number): number {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {

@@ -6,7 +6,7 @@ import { hearKeys } from './heard-keys'
 import { answersQuestion } from './one-press'
 import { isPaletteOpen } from './overlay'
 
-/** What keys do while a part is on the screen. */
+/** The key handlers that apply while a part is on screen. */
 export type OwnKeys = ByChord<(() => void) | undefined>
 
 interface KeyScope {
@@ -18,7 +18,7 @@ interface KeyScope {
 /** How many parts on the screen handle Enter themselves. */
 const useTakers = create<{ ofEnter: number }>(() => ({ ofEnter: 0 }))
 
-/** Whether Enter belongs to an open form or question, and sells nothing. */
+/** Whether an open form or prompt handles Enter, so that it does not complete a sale. */
 export const useIsEnterTaken = (): boolean => useTakers(({ ofEnter }) => ofEnter > 0)
 
 /** The parts on the screen that handle keys. The most recently opened has priority. */
@@ -28,7 +28,7 @@ const parts: KeyScope[] = []
  * Gives a part of the screen its own keys while it is mounted, ahead of the counter's key table. Dialogs and menus keep
  * all their keys, a text field outside the part keeps all but function keys and Alt, and a focused button keeps Enter.
  * Auto-repeats are ignored.
- * @param isQuestion the keys answer a question, so a quick double press must not answer the next question too
+ * @param isQuestion the keys answer a prompt, so a quick double press must not answer the next prompt too
  * @returns the ref for the part's root. Text fields inside it pass on Enter, Esc and other non-text keys
  */
 export function useOwnKeys<Root extends HTMLElement = HTMLElement>(

@@ -1,21 +1,21 @@
 import { useLayoutEffect, useRef } from 'react'
 import { type ByChord, entryFor } from './chord'
 
-/** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
+/** Maps shortcuts to handlers, using the name shown on the button, such as `Ctrl+Z`. */
 export type PageKeys = ByChord<(() => unknown) | false | undefined>
 
 const editsText = /[acvxyz]/i
 
 /**
- * Handles keys wherever the focus is, except in a dialog. In a field for text, Ctrl with a letter belongs to the field.
- * @param keepsFocus the keys have nothing to do with the field that has the focus, and so work in it too
+ * Handles keys wherever the focus is, except in a dialog. In a text field, Ctrl with a letter is left to the field.
+ * @param keepsFocus the keys are unrelated to the focused field, so they work inside it too
  */
 export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
   const latest = useRef(keys)
   useLayoutEffect(() => {
     latest.current = keys
   })
-  // Keys that have waited for a page are pressed again before its passive effects run.
+  // Keys that were queued for a page are replayed before its passive effects run.
   useLayoutEffect(() => {
     function onKey(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, key, target } = event
@@ -31,9 +31,9 @@ export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
         isTyping && isLetter && !altKey && !(keepsFocus && (ctrlKey || metaKey) && !editsText.test(key))
       if (!act || event.defaultPrevented || deletesText || isForField) return
       event.preventDefault()
-      // The editor's fields take what was typed when they lose the focus.
+      // The editor's fields commit their text on blur.
       if (target instanceof HTMLInputElement && isTyping && !keepsFocus) target.blur()
-      // A held key repeats undo, but never takes a plan and then publishes it.
+      // Auto-repeat applies to undo, but a held key must never accept a plan and then publish it.
       if ((isLetter && (ctrlKey || metaKey)) || !event.repeat) act()
     }
     window.addEventListener('keydown', onKey)

@@ -18,7 +18,7 @@ export function useIsPrinting(): boolean {
   return isPrinting
 }
 
-/** Puts a line at the foot of every printed sheet, beside the sheet's number. */
+/** Adds a footer line to every printed page, beside the page number. */
 export function useRunningFoot(line: string): void {
   useEffect(() => {
     const { style } = document.documentElement

@@ -4,9 +4,9 @@ import { draftScreens } from './unsaved'
 let kinds = 0
 
 /**
- * Makes a hook for what was typed into one kind of form and not saved. It is there again after a visit to another screen,
- * and the window asks before it closes. The hook takes the id of what the form edits.
- * `isChanged` tells a draft that differs from what is saved.
+ * Creates a hook for the unsaved drafts of one kind of form. A draft survives navigating to another screen, and the
+ * window asks for confirmation before closing. The hook takes the id of the item being edited. `isChanged` returns
+ * whether a draft differs from the saved version.
  */
 export function unsavedDrafts<Draft>(isChanged: (draft: Draft) => boolean = () => true) {
   const kind = kinds++

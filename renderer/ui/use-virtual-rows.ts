@@ -38,9 +38,7 @@ const follow = (changed: () => void) => {
 const scaleNow = () =>
   Number.parseFloat(getComputedStyle(document.documentElement).getPropertyValue('--px')) || 1
 
-/**
- * How much larger than usual everything is drawn on this screen (`--px` in base.css), for sizes that a script needs.
- */
+/** This screen's UI scale factor (`--px` in base.css), for sizes that are computed in script. */
 function useScale(): number {
   return useSyncExternalStore(follow, scaleNow)
 }

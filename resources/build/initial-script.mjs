@@ -40,7 +40,7 @@ export function initialChunks(bundle) {
 
 /**
  * Puts the initial JavaScript into two chunks: the code that runs before the language is loaded, and the counter. By
- * default the bundler makes fifty, which compress worse.
+ * default the bundler creates fifty, which compress less well.
  * @returns {string | null} the chunk's name; null for a module that is loaded later
  */
 export function initialChunkOf(id, context) {

@@ -5,7 +5,7 @@ import { initialChunks, initialScriptLimit } from './initial-script.mjs'
 const chunk = (more = {}) => ({ type: 'chunk', code: '', imports: [], dynamicImports: [], ...more })
 
 describe('the initial JavaScript', () => {
-  it('is the entry and what it imports at once, each counted once, and not what is loaded later', () => {
+  it('includes the entry and its static imports, each counted once, but not lazily loaded chunks', () => {
     const bundle = {
       'index.js': chunk({
         isEntry: true,
@@ -21,7 +21,7 @@ describe('the initial JavaScript', () => {
     expect(initialChunks(bundle).map(({ code }) => code)).toEqual(['i', 's', 'r'])
   })
 
-  it('fails the build beyond the limit', () => {
+  it('fails the build if it exceeds the limit', () => {
     const said = []
     const context = {
       info: text => said.push(text),

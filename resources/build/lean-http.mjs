@@ -1,6 +1,6 @@
 /**
- * Takes `node:http` as `require` does. An `import` reads every export of it, and from Node 22 on that loads undici for
- * `WebSocket`: a tenth of a second in each process that the start waits for.
+ * Loads `node:http` with `require`. An `import` evaluates every export, which from Node 22 onwards loads undici for
+ * `WebSocket`. That costs a tenth of a second in each process that start-up waits for.
  * @returns {import('vite').Plugin}
  */
 export function leanHttp() {

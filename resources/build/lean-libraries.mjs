@@ -3,8 +3,8 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 
 /**
- * Imports each icon from its own file. Through the package's index, the first script would reach, and so carry, the
- * icons of every screen.
+ * Imports each icon from its own file. Importing from the package's index would pull every screen's icons into the
+ * initial script.
  * @returns {import('vite').Plugin}
  */
 export function singleIcons() {
@@ -33,8 +33,8 @@ export function singleIcons() {
 }
 
 /**
- * Leaves out zod's conversion to JSON Schema, which every schema carries as a method. Only the core calls it, for the
- * API's description; in a page it throws.
+ * Strips zod's JSON Schema conversion, which is a method on every schema. Only the core calls it, to generate the API
+ * description; in a page it throws.
  * @returns {import('vite').Plugin}
  */
 export function zodWithoutJsonSchema() {

@@ -3,7 +3,7 @@ import { build } from 'vite'
 import { expect, it } from 'vitest'
 import { singleIcons, zodWithoutJsonSchema } from './lean-libraries.mjs'
 
-/** Builds a module from its text, and gives the chunk and the names of all modules that the build has read. */
+/** Builds a module from source text, and returns the chunk and the names of all modules that the build read. */
 async function built(text, plugin) {
   const input = join(import.meta.dirname, 'sample.js').replaceAll('\\', '/')
   const read = []
@@ -22,14 +22,14 @@ async function built(text, plugin) {
   return { code: output[0].code, read }
 }
 
-it('reads only the icons that a file names, also under an older name or its own', async () => {
+it('loads only the icons that a file imports, including legacy names and aliases', async () => {
   const text = `import {\n  AlarmCheck,\n  Search as Lens,\n} from 'lucide-react'\nexport { AlarmCheck, Lens }`
   const { read } = await built(text, singleIcons())
   const icons = read.flatMap(id => /icons[\\/](.*)\.mjs$/.exec(id)?.[1] ?? [])
   expect(icons.sort()).toEqual(['alarm-clock-check', 'search'])
 })
 
-it('builds schemas that check values and know their limits, without JSON Schema', async () => {
+it('builds schemas that validate values and expose their limits, without JSON Schema', async () => {
   const text = `import { z } from 'zod'\nexport const seat = z.object({ x: z.number().max(9) })`
   const { code } = await built(text, zodWithoutJsonSchema())
   expect(code).not.toMatch(/json-schema\.org|objectProcessor/)

@@ -1,8 +1,8 @@
 import { build } from 'vite'
 
 /**
- * Builds another page into the same folder, after the first and apart from it. Pages of one build would share chunks,
- * so that each loaded a part of the other.
+ * Builds a second page into the same folder, in a separate build after the first. Pages in a single build would share
+ * chunks, so each would load part of the other.
  * @param {string} input the page's HTML file
  * @param {() => import('vite').InlineConfig} configOf
  * @returns {import('vite').Plugin}

@@ -1,7 +1,7 @@
 import { tsImport } from 'tsx/esm/api'
 
 /**
- * Fails the build when a language lacks a word. The build itself checks no types.
+ * Fails the build if a translation is missing, since the build itself does no type checking.
  * @returns {import('vite').Plugin}
  */
 export function wholeLanguages() {

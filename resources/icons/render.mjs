@@ -1,6 +1,6 @@
 /**
  * Renders icon.svg into the icon files for the installers: `node resources/icons/render.mjs`. This needs Chromium. The
- * files are committed, so a build does not.
+ * files are committed, so a normal build does not need it.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -32,9 +32,9 @@ export async function cruiseTree(folder) {
 }
 
 /**
- * Makes a tree of one-line modules, has it cruised, and removes it.
+ * Creates a temporary tree of one-line modules, runs dependency-cruiser on it, and removes it.
  *
- * @param {Record<string, string>} files path to content
+ * @param {Record<string, string>} files maps each path to its content
  */
 export async function cruiseFiles(files) {
   const folder = mkdtempSync(join(tmpdir(), 'boundaries-'))

@@ -109,27 +109,27 @@ describe('the import rules', () => {
     violations = await violationsOf([...allowed, ...forbidden])
   })
 
-  it.each(allowed)('let %s import %s', (from, to) => {
+  it.each(allowed)('allow %s to import %s', (from, to) => {
     expect(violations).not.toContainEqual(expect.objectContaining({ from, to }))
   })
 
-  it.each(forbidden)('do not let %s import %s', (from, to, rule) => {
+  it.each(forbidden)('do not allow %s to import %s', (from, to, rule) => {
     expect(violations).toContainEqual({ from, to, rule })
   })
 
-  it('let everybody name the type of what is handed in for logging', async () => {
+  it('allow any module to import the injected logger’s type', async () => {
     const [from, to] = ['electron/cluster/etcd/watch/index.ts', 'electron/platform/logging/log.ts']
     const statement = `${importOf(from, to, 'type { Two }')}\nexport type Three = Two`
     expect(await rulesBrokenBy(from, statement, to)).toEqual([])
   })
 
-  it('let neither shared nor the renderer import from Node', async () => {
+  it('forbid Node imports in shared code and the renderer', async () => {
     for (const from of ['shared/base/money.ts', 'renderer/stores/baskets.ts']) {
       expect(await rulesBrokenBy(from, "import 'node:fs'")).toEqual(['shared and renderer run without Node'])
     }
   })
 
-  it('see an import that leads nowhere, and one that leads back', async () => {
+  it('detect unresolvable and circular imports', async () => {
     expect(await rulesBrokenBy('electron/application/startup/index.ts', "import '../router'")).toEqual([
       'every import leads somewhere',
     ])
@@ -145,7 +145,7 @@ describe('the import rules', () => {
     ['etcd3', 'electron/data/keyspace/index.ts', 'electron/cluster/etcd/connection/index.ts'],
     ['react', 'shared/base/money.ts', 'renderer/ui/button.tsx'],
     ['ws', 'electron/application/startup/index.ts', 'electron/hosts/browser/index.ts'],
-  ])('keep the package %s out of %s and let it into %s', async (name, stranger, home) => {
+  ])('forbid the package %s in %s and allow it in %s', async (name, stranger, home) => {
     const broken = await Promise.all(
       [stranger, home].map(async from => {
         const { violations } = await cruiseFiles({

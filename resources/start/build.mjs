@@ -32,7 +32,7 @@ function isBuilt() {
   return existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stampOfSources()
 }
 
-/** Changes whenever a source was added, removed, or written. */
+/** A hash that changes whenever a source file is added, removed or modified. */
 function stampOfSources() {
   const hash = createHash('sha256')
   for (const path of [...configurations, ...sources.flatMap(filesUnder)].sort()) {

@@ -1,4 +1,4 @@
-/** A capability has a folder of its name in each of these. So a test's path says whose it is. */
+/** Each capability has a folder with its name in each of these directories, so a test's path identifies its capability. */
 import { existsSync, readdirSync } from 'node:fs'
 import { inProject } from './project.mjs'
 
@@ -8,19 +8,19 @@ export const capabilities = [
   ...new Set(['electron/services', 'renderer/features'].flatMap(home => readdirSync(inProject(home)))),
 ].sort()
 
-/** The capability's folders that exist, each with a slash at its end. */
+/** The capability's existing folders, each with a trailing slash. */
 export const foldersOf = name =>
   homes.map(home => `${home}/${name}/`).filter(path => existsSync(inProject(path)))
 
-/** The capability whose folder has this test file; `other` for a test of the engine, the hosts or the tools. */
+/** The capability that this test file belongs to; `other` for a test of the engine, the hosts or the tools. */
 export function capabilityOf(path) {
   const slashed = `/${path.replaceAll('\\', '/')}`
   return capabilities.find(name => homes.some(home => slashed.includes(`/${home}/${name}/`))) ?? 'other'
 }
 
 /**
- * One line with the seconds that the tests of each capability took, the most first. Tests run side by side, so the sum
- * is more than the run's own time.
+ * Formats one line with each capability's test time in seconds, slowest first. Tests run in parallel, so the total
+ * exceeds the run's wall-clock time.
  *
  * @param {readonly { path: string, seconds: number }[]} files
  */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { foldersOf, secondsByCapability } from './capabilities.mjs'
 
-it('finds a capability under one name in the four parts of the tree', () => {
+it('finds a capability’s folders in all four parts of the tree', () => {
   expect(foldersOf('mail')).toEqual([
     'shared/mail/',
     'electron/services/mail/',
@@ -10,7 +10,7 @@ it('finds a capability under one name in the four parts of the tree', () => {
   ])
 })
 
-it('adds up the seconds of each capability, also from Windows’ paths', () => {
+it('adds up the seconds for each capability, including with Windows paths', () => {
   const files = [
     { path: 'electron/cluster/etcd/txn.test.ts', seconds: 3 },
     { path: 'e2e/mail/mail.spec.ts', seconds: 4.4 },

@@ -4,7 +4,7 @@ import { vitestReport } from './steps.mjs'
 
 const program = path => inProject('node_modules', path)
 
-/** @returns {import('./steps.mjs').Step} the tests of these projects of vitest.config.ts */
+/** @returns {import('./steps.mjs').Step} a step that runs these projects from vitest.config.ts */
 export function vitestStep(name, projects, more = []) {
   const report = vitestReport(projects[0])
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report.path}`]
@@ -19,7 +19,7 @@ export const unitTests = vitestStep(
 )
 
 /**
- * The checks that only read the sources, the longest first.
+ * The static checks, slowest first.
  *
  * @type {import('./steps.mjs').Step[]}
  */

@@ -9,8 +9,8 @@ import { root } from './project.mjs'
  * @param {string} command
  * @param {readonly string[]} args
  * @param {import('node:child_process').SpawnOptions} [options]
- * @returns {Promise<number>} its exit status; 128 and the signal's number when a signal ended it; 127 when it could
- *   not be started.
+ * @returns {Promise<number>} its exit status; 128 plus the signal number if a signal ended it; 127 if it could
+ * not be started.
  */
 export function run(command, args, options = {}) {
   const child = spawn(command, args, {
@@ -21,7 +21,7 @@ export function run(command, args, options = {}) {
   return statusOf(child)
 }
 
-/** Runs one of the installed packages' programs with this Node. */
+/** Runs an installed package's program with the current Node binary. */
 export function runNode(args, options) {
   return run(process.execPath, args, options)
 }
@@ -29,9 +29,9 @@ export function runNode(args, options) {
 /**
  * Runs a command and captures its output.
  *
- * @param {import('node:child_process').SpawnOptions & { onLine?: (line: string) => void }} [options] `onLine` gets
- *   each line of stdout as it comes
- * @returns {Promise<{ status: number, output: string, stdout: string }>} `output` is stdout and stderr as they came.
+ * @param {import('node:child_process').SpawnOptions & { onLine?: (line: string) => void }} [options] `onLine` receives
+ * each line of stdout as it arrives
+ * @returns {Promise<{ status: number, output: string, stdout: string }>} `output` is stdout and stderr interleaved.
  */
 export async function capture(command, args, { onLine, ...options } = {}) {
   const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], ...options })
@@ -47,7 +47,7 @@ export async function capture(command, args, { onLine, ...options } = {}) {
   return { status, output: Buffer.concat(output).toString(), stdout: Buffer.concat(stdout).toString() }
 }
 
-/** Hands our terminal and our signals to a command for as long as it runs. */
+/** Runs a command in the foreground, sharing our terminal and forwarding our signals to it. */
 export async function handOver(command, args, options = {}) {
   const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options })
   const forward = signal => {

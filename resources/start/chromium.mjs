@@ -27,7 +27,7 @@ export async function ensureChromium() {
 /**
  * Finds Chromium's headless shell, in which the end-to-end tests run faster. As root on Debian, installs it.
  *
- * @returns {Promise<string | undefined>} undefined if there is none, or if another browser is named
+ * @returns {Promise<string | undefined>} undefined if there is none, or if another browser is configured
  */
 export async function ensureHeadlessShell() {
   const name = 'chromium-headless-shell'
@@ -36,7 +36,7 @@ export async function ensureHeadlessShell() {
   return findProgram([name])
 }
 
-/** The packages that bring everything Electron links to, each with a library that shows that it is installed. */
+/** The packages that provide Electron's shared libraries, each with one library used to detect whether it is installed. */
 const electronLibraries = {
   'libgtk-3-0': 'libgtk-3.so',
   libnss3: 'libnss3.so',
@@ -44,10 +44,10 @@ const electronLibraries = {
   libasound2: 'libasound.so',
 }
 
-/** A display for Electron's windows, keys for their dialogs, and a reader for the text of PDFs. */
+/** A display for Electron's windows, a tool to send keys to their dialogs, and a PDF text extractor. */
 const desktopPrograms = { xvfb: 'Xvfb', xdotool: 'xdotool', 'poppler-utils': 'pdftotext' }
 
-/** As root on Debian, installs what Electron and the tests of its windows and documents need. */
+/** As root on Debian, installs the dependencies of Electron and of the window and document tests. */
 export async function ensureDesktopPrograms() {
   if (process.platform !== 'linux') return
   const { output } = await capture('/sbin/ldconfig', ['--print-cache'])

@@ -25,8 +25,8 @@ const writeProgram = (name, ...lines) =>
 const onDebian = existsSync('/etc/debian_version')
 const asRoot = process.getuid?.() === 0
 
-describe.skipIf(process.platform !== 'linux')('the browser of the specs (only by Linux’s names)', () => {
-  it('is the one that is named, then one on the PATH', async () => {
+describe.skipIf(process.platform !== 'linux')('the browser for end-to-end tests (Linux executable names only)', () => {
+  it('is the configured one, or else one on the PATH', async () => {
     writeProgram('google-chrome')
     expect(await ensureChromium()).toBe(join(folder, 'google-chrome'))
     vi.stubEnv('TICKETCD_BROWSER', '/opt/browser')
@@ -34,7 +34,7 @@ describe.skipIf(process.platform !== 'linux')('the browser of the specs (only by
   })
 
   it.skipIf(!onDebian || !asRoot)(
-    'is installed after the list was renewed (only by root on Debian)',
+    'is installed after updating the package list (as root on Debian only)',
     async () => {
       writeProgram(
         'apt-get',
@@ -49,7 +49,7 @@ describe.skipIf(process.platform !== 'linux')('the browser of the specs (only by
   )
 
   it.skipIf(!onDebian || !asRoot)(
-    'is missed aloud if it cannot be installed (as root on Debian)',
+    'is reported as missing if it cannot be installed (as root on Debian)',
     async () => {
       writeProgram('apt-get', 'case $1 in install) echo "E: no space left" >&2; exit 100 ;; esac')
       expect(await ensureChromium()).toBeUndefined()
@@ -59,7 +59,7 @@ describe.skipIf(process.platform !== 'linux')('the browser of the specs (only by
     },
   )
 
-  it('is the headless shell where there is one, unless another is named', async () => {
+  it('is the headless shell if available, unless another browser is configured', async () => {
     vi.spyOn(process, 'getuid').mockReturnValue(1000)
     expect(await ensureHeadlessShell()).toBeUndefined()
     expect(said).not.toHaveBeenCalled()
@@ -69,7 +69,7 @@ describe.skipIf(process.platform !== 'linux')('the browser of the specs (only by
     expect(await ensureHeadlessShell()).toBeUndefined()
   })
 
-  it('is asked for with the one command that installs it, where we may not', async () => {
+  it('is reported as missing, with the install command, if we lack permission to install it', async () => {
     vi.spyOn(process, 'getuid').mockReturnValue(1000)
     expect(await ensureChromium()).toBeUndefined()
     const command = onDebian ? 'sudo apt-get install --no-install-recommends chromium' : 'Install it'

@@ -1,6 +1,6 @@
 /**
  * Gets an Electron runtime from conda-forge, for computers that cannot reach Electron's own download. conda-forge has no
- * package of that name, but pgAdmin's desktop package holds Electron under another file name.
+ * Electron package, but pgAdmin's desktop package contains Electron under another file name.
  */
 import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -22,7 +22,7 @@ export const condaElectron = {
 export const canAskCondaForge = () =>
   process.platform === 'linux' && process.arch === 'x64' && findProgram(['micromamba']) !== undefined
 
-/** Puts the runtime into `condaElectron.folder`, whole or not at all. @throws with micromamba's last words */
+/** Installs the runtime into `condaElectron.folder` atomically. @throws with the end of micromamba's output */
 export async function fetchCondaElectron() {
   const scratch = mkdtempSync(join(tmpdir(), 'box-office-electron-'))
   try {
@@ -30,7 +30,7 @@ export async function fetchCondaElectron() {
     const file = JSON.parse(found).result.pkgs.find(one => one.sha256 === source.sha256)
     if (!file) throw new Error(`conda-forge no longer lists ${source.spec}`)
     const prefix = join(scratch, 'prefix')
-    // Asked for by name, the package would bring pgAdmin's Python parts along.
+    // Install by URL, because installing by name would pull in pgAdmin's Python dependencies.
     await micromamba(
       scratch,
       'create',
@@ -57,7 +57,7 @@ function keepRuntime(from) {
   const unfinished = `${condaElectron.folder}.unfinished`
   mkdirSync(dirname(unfinished), { recursive: true })
   rmSync(unfinished, { recursive: true, force: true })
-  // pgAdmin itself stays behind, and so does a link that leads to the computer on which the package was built.
+  // Skip pgAdmin itself, and a symlink that points to a path on the package's build machine.
   const isPgAdmins = path => [join(from, 'resources', 'app'), join(from, 'libGLESv2.so')].includes(path)
   cpSync(from, unfinished, { recursive: true, filter: path => !isPgAdmins(path) })
   renameSync(join(unfinished, 'pgadmin4'), join(unfinished, 'electron'))

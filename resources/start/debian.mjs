@@ -12,7 +12,10 @@ export function findProgram(candidates) {
 const onDebian = existsSync('/etc/debian_version')
 export const mayInstall = () => onDebian && process.getuid() === 0
 
-/** Installs packages as root on Debian, and elsewhere prints how to. @returns {Promise<boolean>} whether it did */
+/**
+ * Installs packages as root on Debian, and otherwise prints instructions. @returns {Promise<boolean>} whether they were
+ * installed
+ */
 export async function installDebian(...packages) {
   const command = `apt-get install --no-install-recommends ${packages.join(' ')}`
   if (!mayInstall()) {

@@ -3,7 +3,7 @@ import { run } from './child.mjs'
 import { alone } from './lock.mjs'
 import { inProject, StartFailure, say } from './project.mjs'
 
-/** Installs the packages the lock file names, unless they are there. */
+/** Installs the packages in the lock file, unless they are already installed. */
 export async function ensurePackages() {
   if (packagesAreThere()) return
   await alone('install', async () => {
@@ -22,8 +22,8 @@ export async function ensurePackages() {
 }
 
 /**
- * Whether npm's own record of what it installed agrees with the lock file. npm writes that record last, so that an
- * interrupted install does not count. Packages for other platforms are optional and not there.
+ * Whether npm's own record of installed packages matches the lock file. npm writes that record last, so an interrupted
+ * install is detected. Optional packages for other platforms are expected to be missing.
  */
 export function packagesAreThere() {
   const wanted = readPackages(inProject('package-lock.json'))

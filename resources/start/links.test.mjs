@@ -18,7 +18,7 @@ const anchorOf = heading =>
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-')
 
-it.each(pages)('every link of %s into the project leads somewhere', page => {
+it.each(pages)('every project-internal link in %s resolves', page => {
   const links = [...read(page).matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, link]) => link)
   const lost = links.filter(link => {
     const [path, anchor] = link.split('#')
@@ -30,7 +30,7 @@ it.each(pages)('every link of %s into the project leads somewhere', page => {
   expect(lost).toEqual([])
 })
 
-it('links to source files only from the pages for engineers', () => {
+it('links to source files only from the developer pages', () => {
   const forUsers = pages.filter(page => /^docs.(counter|office|operating|reference)/.test(page))
   expect(forUsers.length).toBeGreaterThan(20)
   expect(forUsers.filter(page => /\]\([^)]*\.(tsx?|mjs)\)/.test(read(page)))).toEqual([])

@@ -39,7 +39,7 @@ function take(path) {
   }
 }
 
-/** Whether the process that wrote the lock still runs. */
+/** Whether the process that wrote the lock is still running. */
 function isHeld(path) {
   try {
     const pid = Number(readFileSync(path, 'utf8'))
@@ -55,7 +55,7 @@ export function isRunning(pid) {
   try {
     return process.kill(pid, 0)
   } catch (error) {
-    // EPERM means that the process runs, but belongs to another user.
+    // EPERM means that the process is running but belongs to another user.
     return error.code === 'EPERM'
   }
 }

@@ -13,17 +13,17 @@ export function say(sentence) {
   process.stderr.write(`${sentence}\n`)
 }
 
-/** Answers `--version`, for which nothing needs to be installed or built. @returns whether it was asked */
+/** Handles `--version`, which needs no install or build. @returns whether the flag was given */
 export function toldVersion() {
   if (!process.argv.includes('--version')) return false
   process.stdout.write(`${JSON.parse(readFileSync(inProject('package.json'), 'utf8')).version}\n`)
   return true
 }
 
-/** A failure whose message is all that the person needs. */
+/** A failure whose message is all that the user needs to see. */
 export class StartFailure extends Error {}
 
-/** Runs a script to its end; a `StartFailure` becomes one sentence and exit status 1. */
+/** Runs a script to completion. A `StartFailure` prints its message and exits with status 1. */
 export async function runScript(main) {
   try {
     await main()

@@ -15,8 +15,8 @@ const publishedAt = 'https://github.com/electron/electron/releases/download/'
  *
  * @typedef {object} Runtime
  * @property {string} command its executable
- * @property {string[]} args the switches that it needs here
- * @property {boolean} isFromCondaForge it is older than the one that we ship
+ * @property {string[]} args the switches that it needs on this computer
+ * @property {boolean} isFromCondaForge whether it is conda-forge's build, which is older than the one we ship
  */
 
 export const hasDisplay = () =>
@@ -50,7 +50,7 @@ export async function obtainElectron() {
 const downloadRemedy =
   'set ELECTRON_MIRROR to a mirror or ELECTRON_OVERRIDE_DIST_PATH to a folder containing Electron, or wait a day for the next attempt'
 
-/** The end of a sentence, with a command to copy. */
+/** The closing part of the sandbox error message, with a command to copy. */
 export function sandboxRemedy(command) {
   const helper = `'${sandboxHelperOf(command).replaceAll("'", "'\\''")}'`
   return `run this once: sudo chown root ${helper} && sudo chmod 4755 ${helper}`
@@ -58,7 +58,7 @@ export function sandboxRemedy(command) {
 
 const sandboxHelperOf = command => join(dirname(command), 'chrome-sandbox')
 
-/** @returns {Runtime | undefined} the runtime, if one is there already and can start */
+/** @returns {Runtime | undefined} the runtime, if one is already installed and can start */
 export function installedElectron() {
   const command = ownCommand() ?? condaCommand()
   return command && runtimeAt(command)
@@ -67,12 +67,12 @@ export function installedElectron() {
 function runtimeAt(command) {
   const sandbox = sandboxArguments(command)
   const isFromCondaForge = command === condaCommand()
-  // That package has no working graphics libraries.
+  // The conda-forge package has no working graphics libraries.
   const graphics = isFromCondaForge ? ['--disable-gpu'] : []
   return sandbox && { command, args: [...sandbox, ...graphics], isFromCondaForge }
 }
 
-/** The executable of the runtime that package.json names, or of the one that the user has named. */
+/** The executable of the runtime specified in package.json, or of the user's override. */
 function ownCommand() {
   const name = readIfThere(join(electronFolder, 'path.txt'))
   const overriding = process.env.ELECTRON_OVERRIDE_DIST_PATH
@@ -93,7 +93,7 @@ function programName() {
   return process.platform === 'win32' ? 'electron.exe' : 'electron'
 }
 
-/** Tries Electron's own download, then conda-forge. @returns what went wrong, if anything did */
+/** Tries Electron's own download, then conda-forge. @returns the problems, if any */
 async function fetchRuntime() {
   if (ownCommand()) return undefined
   const attempt = {
@@ -111,7 +111,7 @@ async function fetchRuntime() {
   return problems
 }
 
-/** @returns what went wrong there, if anything did */
+/** @returns the problems with conda-forge, if any */
 async function askCondaForge() {
   if (condaCommand() || !canAskCondaForge()) return []
   say('Fetching an older Electron from conda-forge instead.')
@@ -121,7 +121,7 @@ async function askCondaForge() {
   )
 }
 
-/** Why the same download failed within the last day. If it did, this start does not wait for it again. */
+/** Why the same download failed within the last day, if it did. In that case it is not retried on this start. */
 function recentProblemOf(attempt) {
   const refusal = JSON.parse(readIfThere(refusalFile) ?? 'null')
   if (refusal?.version !== attempt.version || refusal.source !== attempt.source) return undefined
@@ -130,7 +130,7 @@ function recentProblemOf(attempt) {
 
 /** Checks quickly whether the server answers, because the installer takes minutes to time out. */
 async function unreachable(address) {
-  // Only the installer uses the proxy, so this check would say nothing.
+  // Only the installer uses the proxy, so this check would be meaningless.
   if (process.env.ELECTRON_GET_USE_PROXY) return undefined
   try {
     await fetch(address, { method: 'HEAD', signal: AbortSignal.timeout(5_000) })
@@ -156,7 +156,7 @@ function sandboxArguments(command) {
   return restricted && !hasRootHelper(sandboxHelperOf(command)) ? undefined : []
 }
 
-/** Whether the helper belongs to root and runs as root, which npm cannot arrange. */
+/** Whether the helper is owned by root and setuid, which npm cannot arrange. */
 function hasRootHelper(path) {
   if (!existsSync(path)) return false
   const { uid, mode } = statSync(path)

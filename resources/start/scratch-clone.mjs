@@ -102,7 +102,7 @@ console.log(JSON.stringify(process.argv.slice(2)))
 process.exitCode = Number(process.env.HOST_STATUS ?? 0)
 `
 
-/** Prints how Electron would be started. With `NO_WINDOW` set, it answers as if no window had come. */
+/** Prints how Electron would be started. With `NO_WINDOW` set, it behaves as if no window had opened. */
 const standInDesktop = `
 export async function runDesktop(program, args) {
   if (process.env.NO_WINDOW) return 'Electron ended with status 127.'

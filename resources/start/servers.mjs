@@ -2,7 +2,10 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { capture } from './child.mjs'
 import { installDebian, mayInstall } from './debian.mjs'
 
-/** `daemon` is there if the computer runs such a server already. `units` start it besides its service. */
+/**
+ * `daemon` exists if such a server is already installed. `units` are the other systemd units that can start it, besides
+ * its service.
+ */
 const servers = [
   {
     service: 'exim4',
@@ -30,14 +33,14 @@ const policy = '/usr/sbin/policy-rc.d'
 const missingOf = ({ packages }) => Object.keys(packages).filter(name => !existsSync(packages[name]))
 
 /**
- * As root on Debian, installs Exim, Dovecot and CUPS, which the long tests start by themselves. Their system services
- * start neither now nor with the computer. Without these programs the tests of email and of printers are skipped.
+ * As root on Debian, installs Exim, Dovecot and CUPS, which the long tests start themselves. Their system services are
+ * not started, either now or at boot. Without these programs, the email and printer tests are skipped.
  */
 export async function ensureServers() {
   const wanted = servers.filter(server => missingOf(server).length > 0)
   if (wanted.length === 0 || !mayInstall()) return
   const hasPolicy = existsSync(policy)
-  // Somebody's own policy stays, and only one that forbids all these services will do.
+  // Leave an existing policy in place, and continue only if it forbids all these services.
   for (const { service } of hasPolicy ? wanted : [])
     if ((await capture(policy, [service, 'start'])).status !== 101) return
   const newServers = wanted.filter(({ daemon }) => !existsSync(daemon))

@@ -45,6 +45,6 @@ await runScript(async () => {
     }
     say(`The application opens in a browser. ${outcome}`)
   }
-  // Run the host in this process, so that it has the signals, the exit status and stdout directly.
+  // Run the host in this process, so that it handles signals, the exit status and stdout directly.
   await built('host.js')
 })

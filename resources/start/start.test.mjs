@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ScratchClone } from './scratch-clone.mjs'
 
-// Each start is two or three processes, and a machine may be busy.
+// Each start spawns two or three processes, and the machine may be busy.
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 })
 
 /** @type {ScratchClone} */
@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => started[Symbol.dispose]())
 
-/** A clone in which everything was installed and built. */
+/** Start from a clone that is already installed and built. */
 beforeEach(() => {
   clone = started.copy()
 })
@@ -37,18 +37,18 @@ describe('npm start on a fresh clone', () => {
     expect(stderr).toMatch(/Installing packages\..*npm talks.*Building\..*the builder talks/s)
   })
 
-  it('tells its version without installing anything', async () => {
+  it('prints its version without installing anything', async () => {
     clone.write('package.json', '{ "type": "module", "version": "1.2.3" }')
     expect(await clone.start(['--version'])).toMatchObject({ status: 0, stdout: '1.2.3\n', stderr: '' })
   })
 
-  it('installs and builds once for two that start at the same time', async () => {
+  it('installs and builds only once for two concurrent starts', async () => {
     const outcomes = await Promise.all([clone.start(['--headless']), clone.start(['--headless'])])
     expect(outcomes.map(({ status }) => status)).toEqual([0, 0])
     expect(clone.calls()).toEqual(['install', 'build'])
   })
 
-  it('says that the packages could not be installed, and tries again the next time', async () => {
+  it('reports a failed install, and retries on the next start', async () => {
     const { status, stdout, stderr } = await clone.start(['--headless'], { INSTALL_FAILS: '1' })
     expect({ status, stdout }).toEqual({ status: 1, stdout: '' })
     expect(stderr).toContain('The packages could not be installed')
@@ -57,7 +57,7 @@ describe('npm start on a fresh clone', () => {
 })
 
 describe('npm start', () => {
-  it('does neither again when nothing changed', async () => {
+  it('skips the install and the build when nothing has changed', async () => {
     const { stdout, stderr } = await clone.start(['--headless'])
     expect(stdout).toBe('["--headless"]\n')
     expect(stderr).toBe('')
@@ -65,7 +65,7 @@ describe('npm start', () => {
   })
 
   it.each(['electron/host.ts', 'renderer/app/new.tsx', 'shared/base/money.ts', 'electron.vite.config.ts'])(
-    'builds again, and only that, when %s changed',
+    'rebuilds without reinstalling when %s has changed',
     async path => {
       clone.write(path, 'something new')
       await clone.start(['--headless'])
@@ -73,30 +73,30 @@ describe('npm start', () => {
     },
   )
 
-  it('does not build for a test that changed', async () => {
+  it('does not rebuild when only a test has changed', async () => {
     clone.write('electron/host.test.ts', 'something new')
     await clone.start(['--headless'])
     expect(clone.calls()).toEqual(['install', 'build'])
   })
 
-  it('installs again when the lock file names something else', async () => {
+  it('reinstalls when the lock file has changed', async () => {
     clone.lock('1.0.1')
     await clone.start(['--headless'])
     expect(clone.calls()).toEqual(['install', 'build', 'install', 'build'])
   })
 
-  it('says that the build failed, and does not run what an earlier one left', async () => {
+  it('reports a failed build, and does not run the previous one', async () => {
     clone.write('electron/host.ts', 'something broken')
     const { status, stdout, stderr } = await clone.start(['--headless'], { BUILD_FAILS: '1' })
     expect({ status, stdout }).toEqual({ status: 1, stdout: '' })
     expect(stderr).toContain('The application could not be built')
   })
 
-  it("ends with the host's status", async () => {
+  it('exits with the host’s status', async () => {
     expect((await clone.start(['--headless'], { HOST_STATUS: '7' })).status).toBe(7)
   })
 
-  it('ends when it is told to', async () => {
+  it('exits on a signal', async () => {
     const child = clone.spawn(['--headless', '--stay'])
     await once(child.stdout, 'data')
     child.kill('SIGTERM')
@@ -106,7 +106,7 @@ describe('npm start', () => {
   })
 
   it.skipIf(process.platform === 'win32')(
-    'ends when npm is told to, whose shell keeps that to itself (Windows has no such signal)',
+    'exits when npm gets a signal that its shell does not forward (Windows has no such signal)',
     async () => {
       const shell = clone.spawnInShell(['--headless', '--stay'])
       await once(shell.stdout, 'data')
@@ -128,7 +128,7 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
     return { ...withDisplay, ELECTRON_OVERRIDE_DIST_PATH: clone.path('electron-dist') }
   }
 
-  it('is Electron where it is, with the arguments and its status', async () => {
+  it('is Electron if installed, with arguments and exit status passed through', async () => {
     const env = putElectron()
     const { status, stdout } = await clone.start(['--demo'], env)
     const sandbox = process.getuid() === 0 ? '--no-sandbox ' : ''
@@ -136,12 +136,12 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
     expect(status).toBe(5)
   })
 
-  it('is the browser host without a window, wherever Electron is', async () => {
+  it('is the browser host in headless mode, even if Electron is installed', async () => {
     const { stdout } = await clone.start(['--headless'], putElectron())
     expect(stdout).toBe('["--headless"]\n')
   })
 
-  it('is the browser host where there is no display', async () => {
+  it('is the browser host when there is no display', async () => {
     const { DISPLAY: _, ...env } = putElectron()
     expect((await clone.start([], env)).stdout).toBe('[]\n')
   })
@@ -152,7 +152,7 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
     expect(stderr).toBe('The application opens in a browser. Electron ended with status 127.\n')
   })
 
-  it('is asked for once a day where its source cannot be reached, and then says so', async () => {
+  it('is requested only once a day if its source is unreachable, and the failure is reported', async () => {
     const env = { ...withoutMicromamba, ELECTRON_MIRROR: 'http://127.0.0.1:9/' }
     const first = await clone.start([], env)
     expect(first.stdout).toBe('[]\n')
@@ -165,7 +165,7 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
     expect(clone.calls()).toEqual(['install', 'build'])
   })
 
-  it('is the browser host when conda-forge fails too, and names both causes', async () => {
+  it('is the browser host when conda-forge also fails, and both causes are reported', async () => {
     clone.write('bin/micromamba', '#!/bin/sh\necho "no route" >&2; exit 1\n', 0o755)
     const env = { ...withDisplay, PATH: clone.path('bin'), ELECTRON_MIRROR: 'http://127.0.0.1:9/' }
     const { stdout, stderr } = await clone.start([], env)
@@ -175,7 +175,7 @@ describe.skipIf(process.platform !== 'linux')('the runtime (only Linux starts wi
     )
   })
 
-  it('is asked for again when another source is named', async () => {
+  it('is requested again when a different source is configured', async () => {
     const server = createServer((_request, response) => response.end()).listen(0, '127.0.0.1')
     await once(server, 'listening')
     const env = { ...withoutMicromamba, ELECTRON_MIRROR: `http://127.0.0.1:${server.address().port}/` }

@@ -5,26 +5,26 @@ import { capture } from './child.mjs'
 import { inProject, say } from './project.mjs'
 
 /**
- * One thing that a check or a test run does.
+ * One step of a check or a test run.
  *
  * @typedef {object} Step
  * @property {string} name
- * @property {string[]} args what Node runs
- * @property {Counter} [report] where the step's own count of tests is found; without it the step counts as one test
- * @property {boolean} [mayBeEmpty] finding no test is no failure
- * @property {NodeJS.ProcessEnv} [env] added to ours
+ * @property {string[]} args the arguments for Node
+ * @property {Counter} [report] where to find the step's test counts; without it the step counts as one test
+ * @property {boolean} [mayBeEmpty] finding no tests is not a failure
+ * @property {NodeJS.ProcessEnv} [env] added to our environment
  *
  * @typedef {object} Counter
  * @property {string} path a file the step writes
  * @property {(report: any) => Counts} read
- * @property {{ line: RegExp, unit: string }} [progress] the line that the step prints for each thing it has finished
+ * @property {{ line: RegExp, unit: string }} [progress] the line that the step prints for each finished item
  *
  * @typedef {{ passed: number, failed: number, skipped: number, atSecondTry?: string[], times?: Time[] }} Counts
- * @typedef {{ path: string, seconds: number }} Time what the tests of one file took
+ * @typedef {{ path: string, seconds: number }} Time the duration of one file's tests
  * @typedef {Counts & { name: string, seconds: number, output: string }} Outcome
  */
 
-/** What vitest's json reporter writes. */
+/** The output of vitest's JSON reporter. */
 export const vitestReport = name => ({
   path: inProject('out', 'test', `${name}.json`),
   read: report => ({
@@ -43,7 +43,7 @@ export const vitestReport = name => ({
   progress: { line: /^ [✓❯↓] /, unit: 'files' },
 })
 
-/** What Playwright's json reporter writes. */
+/** The output of Playwright's JSON reporter. */
 export const playwrightReport = name => ({
   path: inProject('out', 'test', `${name}.json`),
   read: ({ stats, suites }) => ({
@@ -71,7 +71,8 @@ const timesIn = ({ specs, suites = [] }) => [
 ]
 
 /**
- * Runs one step to its end, and says from time to time how far it is. Its failure is an outcome, not an exception.
+ * Runs one step to completion, and reports its progress periodically. A failure is returned as an outcome rather than
+ * thrown.
  *
  * @param {Step} step
  * @returns {Promise<Outcome>}
@@ -96,9 +97,9 @@ export async function runStep(step, { progressEveryMs = 15_000 } = {}) {
 }
 
 /**
- * Runs steps side by side, as many as there are processors.
+ * Runs steps in parallel, one per processor.
  *
- * @param {readonly Step[]} steps the longest first
+ * @param {readonly Step[]} steps slowest first
  * @param {(outcome: Outcome) => void} onOutcome
  * @returns {Promise<Outcome[]>}
  */
@@ -134,7 +135,7 @@ function readReport({ path, read }) {
   try {
     return read(JSON.parse(readFileSync(path, 'utf8')))
   } catch {
-    // A step that ended before it wrote its report has failed, which its exit status says as well.
+    // A step that exited before writing its report has failed, as its exit status also shows.
     return { passed: 0, failed: 1, skipped: 0 }
   }
 }

@@ -19,7 +19,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const script = (name, code, rest = {}) => ({ name, args: ['-e', code], ...rest })
 
-/** A step that writes a report, as vitest does, and ends with a status. */
+/** A step that writes a report, as vitest does, and exits with the given status. */
 function reporting(report, status) {
   const path = join(folder, 'report.json')
   const code = `require('fs').writeFileSync(${JSON.stringify(path)}, ${JSON.stringify(JSON.stringify(report))}); process.exit(${status})`
@@ -44,23 +44,23 @@ describe('a step', () => {
     })
   })
 
-  it('counts the tests its report names', async () => {
+  it('counts the tests listed in its report', async () => {
     expect(await runStep(reporting(vitest(5, 0, 2), 0))).toMatchObject({ passed: 5, failed: 0, skipped: 2 })
     expect(await runStep(reporting(vitest(5, 2), 1))).toMatchObject({ passed: 5, failed: 2, skipped: 0 })
   })
 
-  it('has failed when it fails without a failed test, and when it ran none', async () => {
+  it('fails if it exits with an error but no failed test, or if it ran no tests', async () => {
     expect(await runStep(reporting(vitest(5, 0), 1))).toMatchObject({ passed: 5, failed: 1 })
     expect(await runStep(reporting(vitest(0, 0, 4), 0))).toMatchObject({ passed: 0, failed: 1, skipped: 4 })
   })
 
-  it('has failed when it wrote no report, and does not read that of an earlier run', async () => {
+  it('fails if it wrote no report, and ignores the report from an earlier run', async () => {
     await runStep(reporting(vitest(5, 0), 0))
     const { report } = reporting(vitest(0, 0), 0)
     expect(await runStep(script('crashed', '', { report }))).toMatchObject({ passed: 0, failed: 1 })
   })
 
-  it('says how far it is while it runs', async () => {
+  it('reports its progress while it runs', async () => {
     const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     const stop = join(folder, 'stop')
     const lines = JSON.stringify(' ✓ etcd a.test.ts\n     ✓ a slow test\n ❯ etcd b.test.ts')
@@ -78,7 +78,7 @@ describe('a step', () => {
     }
   })
 
-  it('shows what it said only when it failed', async () => {
+  it('shows its output only when it fails', async () => {
     const said = status => runStep(script('talks', `console.log('a finding'); process.exit(${status})`))
     expect(describeOutcome(await said(0))).toMatch(/^✓ talks \(1 passed, 0 failed, 0 skipped, \d+\.\d s\)$/)
     expect(describeOutcome(await said(1))).toMatch(/^✗ talks \(.*\)\n {4}a finding$/)
@@ -86,7 +86,7 @@ describe('a step', () => {
 })
 
 describe('many steps', () => {
-  it('all run, whatever becomes of the others, and are summed', async () => {
+  it('all run even if some fail, and their counts are added up', async () => {
     const seen = []
     const steps = [script('bad', 'process.exit(1)'), script('good', ''), reporting(vitest(3, 1, 1), 1)]
     const outcomes = await runSideBySide(steps, ({ name }) => seen.push(name))
@@ -95,7 +95,7 @@ describe('many steps', () => {
   })
 })
 
-it('names the tests that passed only at their second try', () => {
+it('names the tests that passed only on retry', () => {
   const spec = (title, status) => ({ title, tests: [{ status }] })
   const suites = [{ specs: [spec('steady', 'expected')], suites: [{ specs: [spec('shaky', 'flaky')] }] }]
   const stats = { expected: 7, flaky: 1, unexpected: 0, skipped: 3 }

@@ -1,4 +1,4 @@
-/** Installs what a tier of the tests needs, and runs it. The last line on stdout is `N passed, N failed, N skipped`. */
+/** Installs the dependencies of a test tier, and runs it. The last line on stdout is `N passed, N failed, N skipped`. */
 import { ensureBuilt } from './build.mjs'
 import { capabilities, secondsByCapability } from './capabilities.mjs'
 import { capture } from './child.mjs'
@@ -16,10 +16,10 @@ const outcomes = []
 await runScript(async () => {
   const tier = chosenTier(...process.argv.slice(2))
   Object.assign(process.env, tier.env, { TICKETCD_TEST_SCRIPTS: inProject('out', 'main') })
-  // npm and apt each use one processor and the network, so they install side by side.
+  // npm and apt each use only one processor and the network, so run them in parallel.
   const programs = attempt('programs', () => ensurePrograms(tier))
   if (await attempt('packages', ensurePackages)) {
-    // The downloads use the time of the build.
+    // Run the downloads while the build is in progress.
     const built = attempt('build', ensureBuilt)
     await attempt('etcd', obtainEtcd)
     await programs
@@ -79,14 +79,14 @@ async function ensurePrograms({ needsServers, needsBrowser }) {
   if (needsBrowser) await ensureBrowser()
 }
 
-/** Finds or installs a browser, and names it for the tests. */
+/** Finds or installs a browser, and passes its path to the tests. */
 async function ensureBrowser() {
   const chromium = await ensureChromium()
   const browser = (await ensureHeadlessShell()) ?? chromium
   if (browser) process.env.TICKETCD_BROWSER = browser
 }
 
-/** Obtains etcd once and names it, so that the test workers need not each do so. */
+/** Obtains etcd once and passes its path on, so that the test workers need not each obtain it. */
 async function obtainEtcd() {
   const script = inProject('electron/tools/testing/obtain-etcd.ts')
   const { status, stdout, output } = await capture(process.execPath, ['--import', 'tsx', script])
@@ -94,7 +94,7 @@ async function obtainEtcd() {
   process.env.ETCD_BIN = stdout.trim()
 }
 
-/** The projects of playwright.config.ts that can run here. Continuous integration fails where one cannot. */
+/** The projects in playwright.config.ts that can run here. In CI, it is a failure if any cannot. */
 async function findProjects({ needsBrowser }) {
   const withoutDesktop = await whyNoElectron()
   if (!needsBrowser) {

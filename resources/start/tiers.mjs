@@ -6,28 +6,29 @@ import { inProject } from './project.mjs'
 import { playwrightReport } from './steps.mjs'
 
 /**
- * Stages run one after another. The lanes of a stage run side by side, and the steps of a lane in turn.
+ * Stages run one after another. The lanes of a stage run in parallel, and the steps of a lane in sequence.
  *
  * @typedef {import('./steps.mjs').Step[][]} Stage
- * @typedef {{ needsServers: boolean, needsBrowser: boolean, env?: Record<string, string>, stages(projects: string[]): Stage[] }} Tier
- *   `projects` are those of playwright.config.ts that can run on this computer. A tier that does not need a browser
- *   gets one only where Electron is missing.
+ * @typedef {{ needsServers: boolean, needsBrowser: boolean, env?: Record<string, string>, stages(projects: string[]):
+ * Stage[] }} Tier
+ * `projects` are those in playwright.config.ts that can run on this computer. A tier that does not need a browser
+ * gets one only if Electron is missing.
  */
 
 const alone = step => [[step]]
 
 const engineTests = vitestStep('the engine with etcd', ['engine'])
 
-// The tests with etcd often wait, and the checks of the sources use that time.
+// The etcd tests spend much of their time waiting, so the static checks run alongside them.
 const quickStages = [alone(unitTests), [[engineTests], sourceChecks]]
 
-/** The long tests kill processes and wait for elections, and the machines of continuous integration are shared. */
+/** The long tests kill processes and wait for elections, and CI machines are shared. */
 const retries = process.env.CI ? 1 : 0
 
 const longStages = [
   alone(vitestStep('the other tests with one node', ['etcd'])),
   alone(vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])),
-  // A violation may never show again, so a campaign gets no second try.
+  // A violation may never reproduce, so chaos tests are not retried.
   alone(vitestStep('sales under faults', ['chaos'])),
   alone(vitestStep('builds and packages', ['built'], [`--retry=${retries}`])),
   alone(vitestStep('the Windows package under Wine', ['wine'], [`--retry=${retries}`])),

@@ -1,13 +1,16 @@
 import { z } from 'zod'
 
-/** What a mailed code allows: to give its address to the account that asked, or to set that address's password. */
+/**
+ * The purpose of an emailed code: to confirm an address for the account that requested it, or to set the password for
+ * that address.
+ */
 export const codePurpose = z.enum(['address', 'password'])
 export type CodePurpose = z.infer<typeof codePurpose>
 
 export const codeDigits = 8
 export const codeMinutes = 60
 
-/** A code as it was typed or pasted, without the gaps. */
+/** A typed or pasted code, with spaces and hyphens removed. */
 export const mailedCode = z
   .string()
   .max(40)

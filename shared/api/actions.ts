@@ -7,8 +7,8 @@ export const apiActions = {
   'api-key-made': named.extend({ task: text }),
   'api-key-share-set': named.extend({ sharePercent: number }),
   'api-key-revoked': named,
-  /** A writing call. `outcome` is `done`, or the code of its refusal. */
+  /** A write call. `outcome` is `done` or the refusal code. */
   'api-called': z.object({ operation: text, outcome: text }),
-  /** The calls that changed nothing since the key's last such record: how many, by operation and outcome. */
+  /** Counts of the calls that changed nothing since the key's previous such record, by operation and outcome. */
   'api-calls-counted': z.object({ since: text, calls: z.record(text, number) }),
 }

@@ -15,13 +15,13 @@ const unfinished = z.looseObject({
 })
 export type Unfinished = z.infer<typeof unfinished>
 
-/** The keys with which programs call the API. They are the venue's, and work at every till that serves it. */
+/** The API keys. They belong to the venue, and work at every till that serves the API. */
 export const apiKeysContract = {
-  /** `unpaid` has revoked keys too. */
+  /** `unpaid` includes revoked keys. */
   list: reads('admin').output(z.looseObject({ keys: z.array(apiKey), unpaid: z.array(reservations) })),
   /**
-   * Answers with the key's secret, which is stored only as a hash. The page generates `keyId`; asking again with it
-   * replaces the secret, whose answer was lost. A name that another key has is `EDITED_MEANWHILE`.
+   * Returns the key's secret, which is stored only as a hash. The page generates `keyId`; retrying with the same id
+   * replaces the secret, since the earlier response was lost. A duplicate name is refused with `EDITED_MEANWHILE`.
    */
   create: writes('admin')
     .input(apiKeyRequest.strict())
@@ -31,15 +31,15 @@ export const apiKeysContract = {
     .input(z.strictObject({ keyId: id, sharePercent }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
-  /** Releases the reservations of this name on which nothing was paid, and answers with what it has released. */
+  /** Releases the wholly unpaid reservations made under this name, and returns a summary of them. */
   releaseUnpaid: writes('admin')
     .input(apiKeyRequest.pick({ name: true }).strict())
     .output(reservations),
-  /** What revoking the key would end, or leave to the venue. */
+  /** The unfinished business that revoking the key would end or leave to the venue. */
   unfinished: reads('admin')
     .input(z.strictObject({ keyId: id }))
     .output(unfinished),
-  /** Ends the key at every till, with its holds and its streams. Its orders stay. */
+  /** Revokes the key at every till, and ends its holds and streams. Its orders are kept. */
   revoke: writes('admin')
     .input(z.strictObject({ keyId: id }))
     .output(z.looseObject({}))

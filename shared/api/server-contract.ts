@@ -6,16 +6,19 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { serverSettings } from './venue-server'
 
-/** Why the server does not listen: its port is taken or not allowed, its PEM files are unusable, or something else. */
+/**
+ * Why the server is not listening: its port is in use or not permitted, its PEM files are unusable, or another error
+ * occurred.
+ */
 const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])
 export type ServerProblem = z.infer<typeof serverProblem>
 
 const serverState = z.looseObject({
   /** Absent: the server is off. */
   settings: serverSettings.optional(),
-  /** Where it can be reached, such as `http://127.0.0.1:8480`. Empty while it does not listen. */
+  /** The server's URLs, such as `http://127.0.0.1:8480`. Empty while it is not listening. */
   addresses: z.array(z.string()),
-  /** The till tries again by itself. */
+  /** The till retries automatically. */
   problem: serverProblem.optional(),
 })
 export type ServerState = z.infer<typeof serverState>
@@ -28,11 +31,11 @@ const typedSettings = serverSettings.extend({
 export const venueServerContract = {
   /** The state of the server, now and at each change. */
   state: reads('manager').output(eventIterator(serverState)),
-  /** An event's page in the kiosk: at the venue's public address, or else at this server, if it has the window. */
+  /** The link to an event's kiosk page. Uses the venue's public address, or else this server if it serves the kiosk. */
   eventLink: reads('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({ link: z.string().optional() })),
-  /** `null` turns the server off. Answers when it listens, or knows why it cannot. */
+  /** `null` turns the server off. Returns once the server is listening or has failed to start. */
   set: writes('admin')
     .input(z.strictObject({ operationId: id, settings: typedSettings.strict().nullable() }))
     .output(serverState)

@@ -1,10 +1,10 @@
 import { z } from 'zod'
 import { wholePath } from '../base/paths'
 
-/** Where the API stands on the venue's server. */
+/** The API's base path on the venue's server. */
 export const apiPrefix = '/api/v1'
 
-/** The venue's server at one till: the listener through which other programs and the kiosk come. */
+/** The venue's server at one till: the listener that API clients and kiosks connect to. */
 export const serverSettings = z.object({
   /** Who can connect: programs on this computer, or every computer that can reach it. */
   reach: z.enum(['computer', 'network']),

@@ -1,6 +1,6 @@
 import type { CustomerOrder, CustomerPerformance } from './contract'
 
-/** The performances that a guest can still go to with this order, paid or reserved. */
+/** The performances that a customer can still attend with this order, whether it is paid or reserved. */
 export function comingIn({ status, performances, lines }: CustomerOrder): CustomerPerformance[] {
   if (status !== 'sold' && status !== 'reserved') return []
   return performances.filter(

@@ -24,37 +24,37 @@ const welcome = z.object({
   venueName: z.string().optional(),
   /** The venue's colour, such as `#1f4fd6`. */
   accent: z.string().optional(),
-  /** The till that serves the page, for the staff when something fails. */
+  /** The till that serves the page, shown to help staff when something fails. */
   deviceName: z.string(),
   timeZone: z.string(),
   businessDayStartsAt: z.string().optional(),
   languages: venueLanguages.optional(),
   charges,
   rules: audienceRules,
-  /** `foyer`: the machine's own screen. `network`: a guest's browser, which has no devices. */
+  /** `foyer`: the computer's own screen. `network`: a customer's browser, which has no printer or card terminal. */
   at: z.enum(['foyer', 'network']),
-  /** The card terminal that takes the money. Without one, guests only reserve. */
+  /** The card terminal that takes payments. Without one, customers can only reserve. */
   pays: z.enum(['driven', 'simulated']).optional(),
-  /** Whether tickets come out here. */
+  /** Whether this kiosk can print tickets. */
   prints: z.boolean(),
-  /** Whether the venue confirms addresses by email. New passwords, new addresses and waiting lists need that. */
+  /** Whether the venue verifies addresses by email. Required for password resets, address changes and waiting lists. */
   sendsCodes: z.boolean().optional(),
 })
 export type KioskWelcome = z.infer<typeof welcome>
 
-/** A row of the programme. `fromMinor` is the lowest full price that a guest can pay. */
+/** A row of the programme. `fromMinor` is the lowest full price available to customers. */
 const listedEvent = z.object(
   eventSummary.omit({ capacity: true, sold: true, reserved: true, held: true, blocked: true }).shape,
 )
 export type KioskEvent = z.infer<typeof listedEvent>
 
-/** A ticket as its guest sees it. `priceMinor` is the full price, with the fee. */
+/** A ticket as the customer sees it. `priceMinor` is the full price, including the fee. */
 const ticket = z.object(
   ticketLine.omit({ repriced: true, offMinor: true, isComp: true, issue: true, partyMinor: true }).shape,
 )
 export type CustomerTicket = z.infer<typeof ticket>
 
-/** `deadlineInMs` is the time left at the moment of sending. `feeMinor` is in the prices already. */
+/** `deadlineInMs` is the time left when the message was sent. `feeMinor` is already included in the prices. */
 const basket = z.object({
   orderId: z.string(),
   currency: z.string(),
@@ -73,16 +73,16 @@ const performance = z.object({
   doors: z.string().optional(),
   place: z.object({ name: z.string(), houseName: z.string().optional(), addressLine: z.string() }).optional(),
   state: z.enum(['coming', 'over', 'cancelled']),
-  /** The start for which the tickets were bought, if it has changed since. */
+  /** The start time when the tickets were bought, if it has since changed. */
   movedFrom: z.string().optional(),
   /** Why it was cancelled or postponed, in the manager's words. */
   reason: z.string().optional(),
-  /** A counter takes the tickets back, because the guest may be unable to come on the new date. */
+  /** The tickets can be returned at the counter, because the customer may be unable to attend on the new date. */
   mayGiveUp: z.boolean(),
 })
 export type CustomerPerformance = z.infer<typeof performance>
 
-/** `code` collects and cancels the order, so only its owner ever gets it. */
+/** `code` is enough to collect or cancel the order, so it is sent only to the order's owner. */
 const order = z.object({
   number: z.string(),
   code: z.string(),
@@ -92,20 +92,20 @@ const order = z.object({
   currency: z.string(),
   hasRunOut: z.boolean(),
   performances: z.array(performance),
-  /** The tickets that it still has. `doorCode` admits, so only the buyer's own phone gets it. */
+  /** The order's remaining tickets. `doorCode` grants admission, so it is sent only to the buyer's own phone. */
   lines: z.array(ticket.extend({ doorCode: z.string().optional(), hasMoved: z.boolean().optional() })),
-  /** The tickets that were refunded, cancelled or let go. */
+  /** The tickets that were refunded, cancelled or released. */
   goneLines: z.array(ticket),
   totalMinor: z.number(),
-  /** What a reservation has paid so far. */
+  /** The amount paid towards a reservation so far. */
   depositMinor: z.number().optional(),
-  /** What has paid for the order of another date. It is not given back. */
+  /** The amount transferred to an order for another date. It is not refunded. */
   otherDateMinor: z.number().optional(),
   donatedMinor: z.number().optional(),
   givenBackMinor: z.number(),
-  /** The part of it for which the counter made gift cards. */
+  /** The part of the refund that the counter issued as gift cards. */
   newGiftMinor: z.number().optional(),
-  /** The money that the venue still owes, by the way on which it comes. */
+  /** The refunds still due, by how they will be paid. */
   dueBack: z.array(z.object({ way: z.enum(['counter', 'bank', 'shop']), amountMinor: z.number() })),
   mayCancel: z.boolean(),
 })
@@ -120,19 +120,19 @@ const profile = z.object({
 })
 export type CustomerProfile = z.infer<typeof profile>
 
-/** What goes on at one page. Without `customer`, nobody is signed in (any more). */
+/** The state of one kiosk visit. `customer` is absent while signed out. */
 const visit = z.object({
   basket: basket.optional(),
   customer: profile.optional(),
-  /** The card terminal is asked for this amount. */
+  /** The amount being requested from the card terminal. */
   paying: z.object({ amountMinor, currency: z.string(), status: cardStatus }).optional(),
   isPrinting: z.boolean().optional(),
 })
 export type KioskVisit = z.infer<typeof visit>
 
 /**
- * How buying or collecting ended. `at-counter`: the order is paid, and its tickets wait at the counter. `unknown`: the
- * card terminal's answer is lost; the order keeps its places, and the counter finds out.
+ * The outcome of a purchase or collection. `at-counter`: the order is paid, and its tickets are waiting at the counter.
+ * `unknown`: the card terminal's response was lost; the order keeps its places, and the counter resolves it.
  */
 const served = z.discriminatedUnion('is', [
   z.object({ is: z.literal('printed'), order }),
@@ -142,7 +142,7 @@ const served = z.discriminatedUnion('is', [
 ])
 export type KioskSaleResult = z.infer<typeof served>
 
-/** A turn on a waiting list. `position` counts from 1. */
+/** A waiting-list entry. `position` starts at 1. */
 const entry = z.object({
   eventId: z.string(),
   count: z.number(),
@@ -163,7 +163,7 @@ const message = z.object({
   id: z.string(),
   eventId: z.string().optional(),
   at: z.string(),
-  /** Of a letter from the venue, with the performance that it is about. */
+  /** The subject of a message from the venue, including the performance it concerns. */
   subject: z.string().optional(),
   text: z.string(),
   read: z.boolean(),
@@ -173,7 +173,7 @@ export type CustomerMessage = z.infer<typeof message>
 const nothing = z.strictObject({})
 const done = z.object({})
 const personName = z.string().trim().min(1).max(120)
-/** What was typed or scanned, in each of its readings: a scanner may be set to another keyboard layout. */
+/** Each possible reading of the typed or scanned code, since a scanner may be set to another keyboard layout. */
 const codes = z.array(z.string().max(400)).min(1).max(4)
 
 const cannotOrder = refusing(
@@ -199,8 +199,8 @@ const looks = reads('audience')
 const acts = writes('audience')
 
 /**
- * All that a page of the audience can reach; no other page can. A connection belongs to one visit, which has at most one
- * basket and one customer. Every call may be repeated.
+ * Everything that a kiosk page can call; no other page has access. A connection belongs to one visit, which has at most
+ * one basket and one customer. Every call is safe to retry.
  */
 export const audienceContract = {
   welcome: looks.output(welcome),
@@ -213,13 +213,14 @@ export const audienceContract = {
         z.object({ changed: z.array(listedEvent), removed: z.array(z.string()) }),
       ),
     ),
-  /** Ids of the events that match words or beginnings of words, best first. */
+  /** The ids of the events that match the words or word prefixes, best first. */
   search: looks
     .input(z.strictObject({ text: z.string().max(200) }))
     .output(z.object({ eventIds: z.array(z.string()) })),
   /**
-   * One event's venue as the counter's map takes it, live. Every place that is not free is `sold`, also those in the
-   * guest's own basket. The ticket types have only the prices that a guest can pay, with the fee in them.
+   * One event's live inventory, in the format of the counter's seat map. Every unavailable place is reported as `sold`,
+   * including those in the customer's own basket. Ticket types list only the prices available to customers, fees
+   * included.
    */
   inventory: looks
     .input(z.strictObject({ eventId: id, resume }))
@@ -227,57 +228,61 @@ export const audienceContract = {
     .errors(refusing('NOT_FOUND')),
 
   /**
-   * Goes on with the visit that has this key, if it has not ended. Answers with the key for the next connection. The
-   * foyer gets none: its visit ends with its connection.
+   * Resumes the visit with this key, if it has not ended. Returns the key for the next connection. The foyer kiosk gets
+   * no key, because its visit ends with its connection.
    */
   rejoin: acts
     .input(z.strictObject({ key: z.string().optional() }))
     .output(z.object({ key: z.string().optional() })),
-  /** This visit, whole, at each change. */
+  /** The full state of this visit, at each change. */
   visit: looks.output(eventIterator(visit)),
-  /** The guest is still there: their basket's time (as often as the venue allows) and their session begin again. */
+  /** Signals that the customer is still there. Restarts the session timeout and, as often as the venue allows, the basket's. */
   stay: acts.input(nothing).output(done).errors(refusing('HELD_LONG_ENOUGH')),
-  /** The guest has gone: frees the basket and signs out. */
+  /** Ends the visit: releases the basket and signs the customer out. */
   leave: acts.input(nothing).output(done),
 
-  /** Makes the basket hold exactly these places, all or none. With nothing wanted, the basket goes. */
+  /** Atomically makes the basket hold exactly these places. An empty list removes the basket. */
   choose: acts
     .input(z.strictObject({ wanted: z.array(wanted).max(100) }))
     .output(z.object({ basket: basket.optional() }))
     .errors({ ...cannotOrder, ...refusing('SEAT_TAKEN', 'SOLD_OUT', 'NOT_FOUND', 'ONE_CURRENCY') })
     .errors(refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT')),
   /**
-   * Checks the paper, has the card terminal take the basket's total, and prints. Answers when all that is over, and
-   * `visit` tells the progress. After `not-paid` the same places are in a new basket, if they are still free.
+   * Checks the printer's paper, charges the basket's total on the card terminal, and prints. Returns when all that is
+   * finished; `visit` reports the progress. After `not-paid`, the same places are put in a new basket if they are still
+   * available.
    */
   buy: acts
     .input(z.strictObject({ orderId: id, language: language.optional() }))
     .output(served)
     .errors({ ...cannotOrder, ...refusing('WINDOW_CANNOT') }),
-  /** Asks the card terminal to stop. It may be too late, which the answer of `buy` or `collect` then shows. */
+  /** Asks the card terminal to abort. The result of `buy` or `collect` shows whether that came too late. */
   stopPaying: acts.input(nothing).output(done),
-  /** Keeps the basket's places until `reservedUntilMs`. `hasSlip`: the foyer's printer has printed the code. */
+  /** Reserves the basket's places until `reservedUntilMs`. `hasSlip`: the foyer's printer has printed the code. */
   reserve: acts
     .input(z.strictObject({ orderId: id, language: language.optional() }))
     .output(order.extend({ hasSlip: z.boolean(), mailedTo: z.string().optional() }))
     .errors({ ...cannotOrder, ...refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT') }),
 
-  /** The order that a code belongs to. A device in the network that guesses is slowed. */
+  /** Finds the order that a code belongs to. Network clients that guess codes are throttled. */
   find: looks.input(z.strictObject({ codes })).output(order).errors(cannotFind),
   /** Prints an order's tickets, once. A reservation is paid first, as in `buy`. */
   collect: acts.input(z.strictObject({ codes })).output(served).errors(cannotCollect),
-  /** Collects an order that was paid by card: its number, and the last four digits of that card. */
+  /** Collects an order that was paid by card, given its number and the card's last four digits. */
   collectByCard: acts
     .input(z.strictObject({ number: z.string().trim().max(40), cardLastFour: z.string().regex(/^\d{4}$/) }))
     .output(served)
     .errors(cannotCollect),
-  /** Lets a reservation go, if `mayCancel`. */
+  /** Cancels a reservation, if `mayCancel` is true. */
   cancel: acts
     .input(z.strictObject({ codes }))
     .output(order)
     .errors({ ...cannotFind, ...refusing('ASK_AT_COUNTER') }),
 
-  /** Makes an account and signs in; if it `isUnconfirmed`, a code is on its way. The page generates `operationId`. */
+  /**
+   * Creates an account and signs in. If the account `isUnconfirmed`, a code has been emailed. The page generates
+   * `operationId`.
+   */
   register: acts
     .input(
       z.strictObject({
@@ -294,12 +299,12 @@ export const audienceContract = {
     .input(z.strictObject({ email: z.string().trim().max(254), password: presentPassword }))
     .output(profile)
     .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED', 'ACCOUNT_MERGED')),
-  /** Mails a code for `resetPassword`, if a customer has the address. The answer does not say whether one has. */
+  /** Emails a code for `resetPassword` if the address belongs to a customer. The response does not reveal whether it does. */
   sendPasswordCode: acts
     .input(z.strictObject({ email: mailAddress, language: language.optional() }))
     .output(done)
     .errors(cannotSendCode),
-  /** Gives the address's customer this password, also as their first, and signs in. All other sessions end. */
+  /** Sets the password of the customer with this address, even if they had none, and signs in. Ends all their other sessions. */
   resetPassword: acts
     .input(
       z.strictObject({
@@ -312,8 +317,8 @@ export const audienceContract = {
     .output(profile)
     .errors(cannotUseCode),
 
-  // The rest is for the customer who is signed in, and refuses others with `NOT_SIGNED_IN`.
-  /** Mails a code for `confirmAddress`. The first one for a new address needs the password. */
+  // The remaining calls require a signed-in customer, and otherwise fail with `NOT_SIGNED_IN`.
+  /** Emails a code for `confirmAddress`. The first code for a new address requires the password. */
   sendAddressCode: acts
     .input(z.strictObject({ email: mailAddress, password: presentPassword.optional() }))
     .output(done)
@@ -322,18 +327,18 @@ export const audienceContract = {
     .input(z.strictObject({ email: mailAddress, code: mailedCode }))
     .output(profile)
     .errors({ ...cannotUseCode, ...refusing('EMAIL_UNCONFIRMED') }),
-  /** This session goes on, and all others end. */
+  /** Keeps this session and ends all others. */
   changePassword: acts
     .input(z.strictObject({ present: presentPassword, password: newPassword }))
     .output(done)
     .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'EDITED_MEANWHILE')),
   wishes: looks.input(nothing).output(z.object({ wishes: z.array(entry) })),
-  /** For an event that has fewer places left than `count`, until its doors open. */
+  /** Allowed for an event with fewer than `count` places left, until its doors open. */
   joinWaitingList: acts
     .input(z.strictObject({ eventId: id, count: wished.shape.count }))
     .output(done)
     .errors({ ...cannotEditList, ...refusing('EMAIL_UNCONFIRMED', 'NO_MAIL_CODES', 'TOO_MANY_PLACES') }),
-  /** The guest is coming, so the offer's reservation lasts until shortly before the start. */
+  /** Confirms that the customer is coming, which extends the offer's reservation until shortly before the start. */
   acceptOffer: acts
     .input(z.strictObject({ eventId: id }))
     .output(done)
@@ -347,11 +352,11 @@ export const audienceContract = {
     .input(z.strictObject({ name: personName, phone: phoneNumber.optional(), language: language.optional() }))
     .output(profile)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** The next performance first, and then the rest, the newest first. */
+  /** The order for the next performance comes first, followed by the rest, newest first. */
   purchases: looks
     .input(nothing)
     .output(z.object({ orders: z.array(order.extend({ canBeMailed: z.boolean() })) })),
-  /** Mails one of them: its tickets, or a reservation's code. */
+  /** Emails one of the customer's orders: its tickets, or the code for a reservation. */
   mailOrder: acts
     .input(z.strictObject({ operationId: id, number: z.string().max(40) }))
     .output(z.object({ mailedTo: z.string() }))
@@ -362,13 +367,13 @@ export const audienceContract = {
     .output(done)
     .errors(refusing('NOT_FOUND')),
   subscriptions: looks.input(nothing).output(z.object({ subscriptions: z.array(subscription) })),
-  /** Asks for news of an event; with `limit`, also when at most so many places are left. */
+  /** Subscribes to an event's news. With `limit`, also sends an alert when no more than that many places are left. */
   subscribe: acts
     .input(z.strictObject({ eventId: id, limit: z.number().int().min(0).max(1_000_000).optional() }))
     .output(done)
     .errors(refusing('NOT_FOUND')),
   unsubscribe: acts.input(z.strictObject({ eventId: id })).output(done),
-  /** The newest first, in the customer's language. */
+  /** Newest first, in the customer's language. */
   inbox: looks.input(nothing).output(z.object({ messages: z.array(message) })),
   markRead: acts.input(z.strictObject({ ids: z.array(z.string().max(300)).max(200) })).output(done),
   /** Everything that the venue has stored about the customer, as the text of a JSON file. */
@@ -376,7 +381,7 @@ export const audienceContract = {
     .input(nothing)
     .output(z.object({ json: z.string() }))
     .errors(refusing('EMAIL_UNCONFIRMED')),
-  /** Erases the customer, lets their unpaid reservations go, and signs out. */
+  /** Erases the customer, releases their unpaid reservations, and signs out. */
   erase: acts
     .input(z.strictObject({ password: presentPassword }))
     .output(done)

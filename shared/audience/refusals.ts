@@ -1,13 +1,16 @@
 import { z } from 'zod'
 
-/** What the kiosk does not do. */
+/** The kiosk's refusals. */
 export const audienceRefusals = {
   /** `busy`: a payment is under way. No money was taken. */
   WINDOW_CANNOT: {
     status: 409,
     data: z.looseObject({ why: z.enum(['no-card-terminal', 'no-paper', 'busy']) }),
   },
-  /** The limit `of` one basket, of one guest's reservations, or of all guests of an event together. `reserved`: the guest's so far. */
+  /**
+   * `of` names the limit: per basket, per customer's reservations, or for all self-service customers of an event.
+   * `reserved`: the places that this customer has already reserved.
+   */
   TOO_MANY_PLACES: {
     status: 409,
     data: z.looseObject({
@@ -16,7 +19,10 @@ export const audienceRefusals = {
       reserved: z.number().optional(),
     }),
   },
-  /** `collected`: the tickets are out already. `over`: the order has no tickets any more. `staff-only`: all else. */
+  /**
+   * `collected`: the tickets were already collected. `over`: the order no longer has any tickets. `staff-only`: any other
+   * reason.
+   */
   ASK_AT_COUNTER: {
     status: 409,
     data: z.looseObject({ why: z.enum(['collected', 'over', 'staff-only']), number: z.string() }),

@@ -11,7 +11,7 @@ it.each([
   ['next week', 48, ['17T20:00'], '12T12:00'],
   ['next week and tonight', 48, ['17T20:00', '10T20:00'], '10T12:30'],
   ['next week', 0, ['17T20:00'], '10T12:30'],
-])('ends a reservation made at noon for %s, where later days get %i hours', (_, hours, starts, end) => {
+])('sets the expiry of a reservation made at noon for %s, with %i hours allowed for later days', (_, hours, starts, end) => {
   const rules = { ...usualAudienceRules, reserveLaterForMs: hours * 3_600_000 }
   const lines = starts.map(start => ({ eventStart: inBerlin(start) }))
   const untilMs = reservedUntilMs(

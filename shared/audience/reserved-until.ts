@@ -1,7 +1,7 @@
 import { businessDays } from '../base/business-day'
 import type { KioskRules } from './audience'
 
-/** The counter needs this long before the start to sell what was not collected. */
+/** The counter needs this long before the start to resell uncollected tickets. */
 const beforeStartMs = 30 * 60_000
 
 interface VenueTime {
@@ -10,7 +10,7 @@ interface VenueTime {
   businessDayStartsAt?: string | undefined
 }
 
-/** When a guest's reservation of these tickets ends, if it is made at `nowMs`. Its earliest performance decides. */
+/** When a customer's reservation of these tickets expires, if it is made at `nowMs`. Based on its earliest performance. */
 export function reservedUntilMs(
   { rules, timeZone = 'UTC', businessDayStartsAt }: VenueTime,
   lines: readonly { eventStart: string }[],

@@ -1,2 +1,2 @@
-/** Orders and audit records name this in place of a cashier. */
+/** Recorded in place of a cashier's name in orders and audit records. */
 export const windowSeller = 'self-service'

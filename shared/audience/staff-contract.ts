@@ -10,22 +10,25 @@ const leftOrder = z.looseObject({
   orderId: z.string(),
   number: z.string(),
   why: leftWhy,
-  /** The till whose printer and card terminal served the guest. */
+  /** The till whose printer and card terminal served the customer. */
   servedAt: z.string(),
   places: z.array(place),
 })
 export type LeftOrder = z.infer<typeof leftOrder>
 
-/** What the staff have to do with the kiosk. */
+/** The kiosk-related calls for staff. */
 export const audienceDeskContract = {
-  /** The orders that a window could not finish, live. One goes when a cashier prints it, settles it or takes it back. */
+  /**
+   * A live list of the orders that a kiosk could not complete. An order is removed when a cashier prints, settles or
+   * reverses it.
+   */
   left: reads('cashier').output(eventIterator(z.looseObject({ orders: z.array(leftOrder) }))),
   rules: reads('manager').output(audienceRules),
   setRules: writes('manager')
     .input(z.strictObject({ seen: audienceRules.strict(), wanted: audienceRules.strict() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Whether guests may cancel their reservations for an event themselves. */
+  /** Sets whether customers may cancel their own reservations for an event. */
   setCancelling: writes('manager')
     .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
     .output(z.looseObject({}))

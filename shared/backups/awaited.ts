@@ -7,7 +7,7 @@ interface AwaitedTill {
   isPaperDue?: boolean | undefined
 }
 
-/** Whether a terminal last compared its journal with another cluster, or before this one lost data. */
+/** Whether a terminal last compared its journal with a different cluster, or with this one before it lost data. */
 export const isAwaited = ({ comparedWith }: AwaitedTill, clusterId: string): boolean =>
   comparedWith !== undefined && comparedWith !== clusterId
 
@@ -15,7 +15,7 @@ export const isAwaited = ({ comparedWith }: AwaitedTill, clusterId: string): boo
 export const isGivenUp = ({ comparedWith, isPaperDue, paperReadIn }: AwaitedTill): boolean =>
   comparedWith === undefined && (isPaperDue === true || paperReadIn !== undefined)
 
-/** The tills that somebody must start. A hosted terminal goes by its host, since nobody can start it alone. */
+/** The tills that need to be started. A hosted terminal is listed under its host, since it cannot be started on its own. */
 export function awaitedTills(all: readonly AwaitedTill[], clusterId: string) {
   const hostOf = (till: AwaitedTill) => all.find(({ terminalId }) => terminalId === till.hostedBy) ?? till
   const hosts = new Set(all.filter(till => isAwaited(till, clusterId)).map(hostOf))

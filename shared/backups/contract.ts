@@ -24,7 +24,7 @@ const found = z.looseObject({
 })
 
 export const backup = z.looseObject({
-  /** Its file's name. */
+  /** The backup's file name. */
   name: z.string(),
   takenAt: instant,
   /** The till that took it. */
@@ -49,13 +49,13 @@ const backupsState = z.looseObject({
   folder: backupFolder,
   /** Whether a folder that an admin chose is on the same disk as the till's data. Absent if that is not known. */
   isOnOwnDisk: z.boolean().optional(),
-  /** The venue of this cluster; absent before its first backup. */
+  /** The venue that this cluster belongs to; absent before its first backup. */
   ownerId: id.optional(),
   /** The time of the next automatic backup, if this till takes them. */
   nextAt: instant.optional(),
-  /** The cluster does not let this till's user take backups. */
+  /** This till's etcd user is not allowed to take backups. */
   isForbidden: z.boolean().optional(),
-  /** The newest first. */
+  /** Newest first. */
   backups: z.array(backup),
   task: backupTask.optional(),
   /** Why the last attempt failed. An automatic backup is retried. */
@@ -66,7 +66,7 @@ const backupsState = z.looseObject({
   /** A till restores only the cluster that it runs itself. */
   runBy,
   restored: restoredCluster.optional(),
-  /** Sales and changes that tills made and the cluster has lost. */
+  /** Sales and changes that tills made but the cluster has lost. */
   lostSales: z.array(lostSale),
   /** Absent until the till has first compared the lost sales with the cluster. */
   review: review.optional(),
@@ -87,7 +87,7 @@ export const backupsContract = {
   state: reads('admin').output(eventIterator(backupsState)),
   /** Returns once the backup has begun; `state` reports its progress. */
   backUp: writes('admin').output(z.looseObject({})),
-  /** Takes a backup, and writes it encrypted to another disk. Returns when that may be unplugged. */
+  /** Takes a backup, and writes an encrypted copy to another drive. Returns when the drive can be unplugged. */
   toStick: writes('admin')
     .input(z.strictObject({ folder: typedPath }))
     .output(z.looseObject({}))
@@ -104,22 +104,22 @@ export const backupsContract = {
     .input(named)
     .output(z.array(z.looseObject({ node: z.string(), command: z.string() })))
     .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** The missing sales, and the tills that may be missing more: now and at each change. */
+  /** The missing sales, and the tills that may have more missing sales, now and at each change. */
   missing: reads('cashier').output(eventIterator(missingSales)),
   /** Stops waiting for a till that will not come back to compare its sales. */
   giveUpTill: decidesOnTill,
-  /** Says that what such a till sold was entered again from its papers. */
+  /** Confirms that such a till's sales have been re-entered from its printed documents. */
   confirmReentry: decidesOnTill,
-  /** Gives up all that is missing of this record's order, frees its places and lifts its locks. */
+  /** Gives up everything that is missing from this record's order, releases its places and lifts its locks. */
   settleLost: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Marks a change that could not come back as dealt with, and lifts its locks. */
+  /** Marks an unrecoverable change as resolved, and lifts its locks. */
   settleConflict: writes('admin')
     .input(z.strictObject({ operationId: id, changeId: id }))
     .output(z.looseObject({})),
-  /** Recovers all that is missing of this record's order, with its numbers, places, gift cards and vouchers. */
+  /** Recovers everything that is missing from this record's order, including its numbers, places, gift cards and vouchers. */
   bringBack: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))

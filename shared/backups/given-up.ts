@@ -1,6 +1,9 @@
 import type { LostSale } from './lost-sale'
 
-/** One record for each decision to give up what was missing of an order: the sale's own, if that was missing too. */
+/**
+ * Returns one record for each decision to give up an order's missing data. Prefers the record of the sale itself, if that
+ * was missing too.
+ */
 export function givenUpAmong(all: readonly LostSale[]): LostSale[] {
   const decisions = new Map<string, LostSale>()
   for (const sale of all) {

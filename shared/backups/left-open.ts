@@ -2,18 +2,18 @@ import { z } from 'zod'
 
 const skipped = z.array(z.object({ from: z.number(), to: z.number() }))
 
-/** What a restore has left open. None of it breaks a rule of the audit, but the books are not complete. */
+/** The issues left unresolved by a restore. None of them breaks an audit rule, but the accounts are incomplete. */
 export const leftOpen = z.looseObject({
   /** The names of the tills that have not compared their journals. */
   tills: z.array(z.string()),
-  /** The order numbers of the lost sales and steps that wait for a decision. */
+  /** The order numbers of the lost sales and steps that are awaiting a decision. */
   sales: z.array(z.string()),
   conflicts: z.number(),
-  /** The names of the tills that were given up. */
+  /** The names of the tills that an admin has stopped waiting for. */
   lostTills: z.array(z.string()).optional(),
   skippedZ: skipped,
   skippedMovements: skipped.optional(),
-  /** The last numbers of the orders, receipts and invoices that an earlier computer made under a till's id. */
+  /** The last order, receipt and invoice numbers that a previous computer issued under a till's id. */
   skippedPapers: z.array(z.string()).optional(),
   /** Cash whose shift is neither open nor closed. */
   strayCash: z.array(z.object({ shift: z.number(), amountMinor: z.number(), currency: z.string() })),
@@ -31,7 +31,7 @@ type OpenIssueTexts = {
   strayCash(shift: number, sum: string): string
 }
 
-/** One sentence for each thing that is open, the most urgent first. */
+/** One sentence for each unresolved issue, most urgent first. */
 export function leftOpenIn(
   {
     tills,
@@ -58,7 +58,7 @@ export function leftOpenIn(
   ]
 }
 
-/** `waiting` ends when the tills are started and an admin has decided. `gaps` stay for good. */
+/** `waiting` ends once the tills have been started and an admin has decided. `gaps` are permanent. */
 export function statusOf(open: LeftOpen | undefined): 'waiting' | 'gaps' | undefined {
   if (!open) return undefined
   if (open.tills.length + open.sales.length + open.conflicts > 0) return 'waiting'

@@ -6,7 +6,7 @@ import { leftOver, lostSale } from './lost-sale'
 import { obstacle } from './obstacle'
 import { lock } from './recovery'
 
-/** All that is missing of one order, compared with today's cluster. It is never stored. */
+/** Everything that is missing from one order, compared with the cluster's current state. Never stored. */
 const lostOrder = lostSale
   .pick({
     terminalId: true,
@@ -20,22 +20,22 @@ const lostOrder = lostSale
     tickets: true,
   })
   .extend({
-    /** The cluster has the order, and lacks only steps. */
+    /** The order exists in the cluster, and only some of its steps are missing. */
     exists: z.boolean(),
-    /** `action` is a step's, or says how the order began. */
+    /** `action` is either a step's action or how the order was created. */
     happened: z.array(
       z.looseObject({ action: z.string(), at: instant, terminalId: id, byName: z.string().optional() }),
     ),
-    /** Name, telephone and email, as far as they are known. */
+    /** The name, telephone number and email address, where known. */
     customer: z.array(z.string()),
-    /** `code` is a gift card's. */
+    /** `code` is set for a gift card. */
     money: z.array(leftOver.shape.money.element.extend({ code: z.string().optional() })),
     askedMinor: leftOver.shape.askedMinor,
     goods: z.array(goodsLine),
     keptPlaces: z.number().int(),
-    /** The gift cards and vouchers that it locks. */
+    /** The gift cards and vouchers that this order locks. */
     codes: z.array(lock),
-    /** Absent if it can be recovered. */
+    /** Absent if the order can be recovered. */
     obstacle: obstacle.optional(),
   })
 export type LostOrder = z.infer<typeof lostOrder>
@@ -43,7 +43,7 @@ export type LostOrder = z.infer<typeof lostOrder>
 export const review = z.looseObject({
   /** Oldest first. */
   orders: z.array(lostOrder),
-  /** The people whom conflicts and decisions name, by username. */
+  /** The names of the users mentioned in conflicts and decisions, by username. */
   names: z.record(z.string(), z.string()),
 })
 export type Review = z.infer<typeof review>

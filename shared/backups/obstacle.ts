@@ -1,18 +1,18 @@
 import { z } from 'zod'
 
 /**
- * Why a lost sale or step cannot come back as it was:
- * - `taken`: somebody else has `places` of it; `orders` are theirs;
+ * Why a lost sale or step cannot be recovered as it was:
+ * - `taken`: some of its `places` now belong to other customers, whose orders are in `orders`;
  * - `event`: its event is gone or cancelled, or no longer has its place or price;
  * - `gift`, `voucher`: `code` is gone, or has too little left;
- * - `code`: it sold a gift card whose `code` was given out again;
+ * - `code`: it sold a gift card whose `code` has since been reissued;
  * - `card`: a card payment has no final outcome;
- * - `group`: others have had more of its places than one step can compare;
- * - `till`: `terminalId` gave one of its numbers, and has not compared its journal since;
- * - `number`: another order has one of its numbers by now;
- * - `changed`: the order was changed in another way since;
- * - `level`: steps come back only in a venue whose tills are all updated;
- * - `unknown`: no record says what the step made of the order.
+ * - `group`: more of its places have gone to other customers than one step can compare;
+ * - `till`: `terminalId` issued one of its numbers, and has not compared its journal since;
+ * - `number`: another order now has one of its numbers;
+ * - `changed`: the order has since had a conflicting change;
+ * - `level`: steps can be recovered only once all the venue's tills are updated;
+ * - `unknown`: there is no record of the order's state after the step.
  */
 export const obstacle = z.looseObject({
   why: z.enum([

@@ -5,7 +5,7 @@ import { lockedKind } from '../base/refusals'
 import { movementKind } from '../drawers/movement'
 import { instant } from '../events/event'
 
-/** What a change was about, in the words of a box office. */
+/** The subject of a change, in box office terms. */
 const changeTopic = z.enum([
   'z-report',
   'settlement',
@@ -25,33 +25,36 @@ const changeTopic = z.enum([
 export type ChangeTopic = z.infer<typeof changeTopic>
 
 /**
- * A change that a journal has, and that could not come back after a restore: its keys were not as it had found them. It
- * has no customer's data. Sales and steps on orders are listed as lost sales instead.
+ * A journalled change that could not be replayed after a restore, because its keys no longer had the expected values.
+ * Contains no customer data. Sales and steps on orders are listed as lost sales instead.
  */
 export const conflict = z.looseObject({
   changeId: id,
   at: instant,
   topic: changeTopic,
-  /** Which one: the number on its paper, a code, a username, or an event's or hall's name. */
+  /** Identifies the subject: a printed document's number, a code, a username, or the name of an event or hall. */
   name: z.string().optional(),
-  /** For an event or its places. */
+  /** Set for a change to an event or its places. */
   start: instant.optional(),
   money: z.looseObject({ amountMinor: z.number().int(), currency }).optional(),
-  /** For a movement: whether the cash went into its drawer, or out of it. */
+  /** For a cash movement: whether the cash went into or out of its drawer. */
   moved: z.looseObject({ kind: movementKind, way: z.enum(['in', 'out']) }).optional(),
   /** From its audit record, if it had one. */
   terminalId: id.optional(),
   actor: z.string().optional(),
   action: z.string().optional(),
-  /** Nobody can write these keys until it is settled. One that ends in a colon stands for all keys under it. */
+  /**
+   * These keys cannot be written until the conflict is resolved. An entry that ends in a colon is a prefix, and locks all
+   * keys under it.
+   */
   locks: z.array(z.string()),
   settled: z.looseObject({ at: instant, by: nameId }).optional(),
 })
 export type Conflict = z.infer<typeof conflict>
 
-/** The end of the last recovery, and how many changes have come back since the restore. */
+/** When the last recovery ended, and how many changes have been recovered since the restore. */
 export const recoveryOutcome = z.looseObject({ at: instant, changes: z.number().int() })
 
-/** `id` is an order's id, a code or a drawer's number. It is empty where all of the kind are locked. */
+/** `id` is an order id, a code or a drawer number. It is empty if everything of that kind is locked. */
 export const lock = z.looseObject({ kind: lockedKind, id: z.string() })
 export type Lock = z.infer<typeof lock>

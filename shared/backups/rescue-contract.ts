@@ -22,32 +22,32 @@ const nodeCopy = z.looseObject({
 export type NodeCopy = z.infer<typeof nodeCopy>
 
 /**
- * Recovery for a till whose own nodes do not start. Nobody can sign in then, so anyone at the till may call these, but
- * only then. The calls of a restore also serve a venue without staff, and an admin of a running venue. Nothing is ever
- * deleted: the old data is put aside.
+ * Recovery for a till whose own nodes do not start. Signing in is impossible in that state, so anyone at the till may
+ * make these calls while it lasts. The restore calls are also available in a venue without staff, and to an admin of a
+ * running venue. Nothing is ever deleted: the old data is moved aside.
  */
 export const rescueContract = {
   /** The data of each node, the most up to date first. */
   nodes: reads('anyone')
     .output(z.looseObject({ nodes: z.array(nodeCopy) }))
     .errors(refusing('RESCUE_FAILED')),
-  /** The backups in a folder, or the one file that `folder` names; by default, those in this till's backup folder. */
+  /** The backups in a folder, or the single file if `folder` is a file path. Defaults to this till's backup folder. */
   backups: reads('anyone')
     .input(z.strictObject({ folder: typedPath.optional() }))
     .output(z.looseObject({ folder: backupFolder, backups: z.array(backupFile) }))
     .errors(refusing('RESCUE_FAILED', 'BAD_PATH', 'NOT_OWN_CLUSTER')),
   /** Tries to start again. */
   startAgain: writes('anyone').output(done),
-  /** Puts all the venue's data aside, except its backups, and starts with an empty cluster. */
+  /** Moves all the venue's data aside, except its backups, and starts with an empty cluster. */
   beginAnew: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
-  /** Rebuilds all nodes from the most up-to-date whole node, and starts again. */
+  /** Rebuilds all nodes from the most up-to-date intact node, and starts again. */
   rebuild: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
-  /** Copies a stick's backup into this till's own backup folder, where it can be restored. */
+  /** Copies a backup from a USB drive into this till's backup folder, where it can be restored. */
   decrypt: writes('anyone')
     .input(chosen.extend({ key: z.string().max(100) }))
     .output(chosen.loose())
     .errors(refusing('RESCUE_FAILED', 'NOT_OWN_CLUSTER')),
-  /** Tries a backup out, and says what it lacks and how much of that will come back. It changes nothing. */
+  /** Does a dry run of a restore, and reports what the backup is missing and how much of that can be recovered. */
   preview: reads('anyone')
     .input(chosen)
     .output(restorePreview)
@@ -57,7 +57,7 @@ export const rescueContract = {
     .input(chosen.extend({ restoreId: id.optional() }))
     .output(done)
     .errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY', 'NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** Only for the page that began the restore, which knows its id: a restore may end that page's session. */
+  /** Uses the restore's id, known only to the page that started it, because a restore may end that page's session. */
   progress: reads('anyone')
     .input(z.strictObject({ restoreId: id }))
     .output(restoreProgress)

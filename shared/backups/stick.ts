@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { instant } from '../events/event'
 
-/** The backups that leave the building on a USB stick. */
+/** Off-site backups on a USB drive. */
 export const stick = z.looseObject({
-  /** Thirty digits in groups of five. It opens every stick of this venue. */
+  /** Thirty digits in groups of five. Decrypts all of this venue's USB backups. */
   stickKey: z.string(),
   last: z.looseObject({ at: instant, folder: z.string() }).optional(),
 })
@@ -17,5 +17,5 @@ export type RemovableDrive = z.infer<typeof removableDrive>
 
 export const encryptedSuffix = '.age'
 
-/** *Health* warns when no backup has left the building for this long. */
+/** The *Health* page warns when no off-site backup has been made for this long. */
 export const stickDueMs = 7 * 86_400_000

@@ -7,28 +7,28 @@ export interface VenueMoment {
   day: number
   /** 1 is Monday, 7 is Sunday. */
   weekday: number
-  /** On the venue's clock, 0 to 23. */
+  /** In the venue's local time, 0 to 23. */
   hour: number
 }
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
-/** Time zones change their clocks only on a quarter of an hour. */
+/** Clock changes always happen on a quarter hour. */
 const quarterMs = 15 * minuteMs
-/** No time zone sets its clocks back by more. */
+/** No time zone sets its clocks back by more than this. */
 const mostSetBackMs = 3 * hourMs
 /** 1970-01-01 was a Thursday. */
 const firstWeekday = 4
 const mostRemembered = 100_000
 
-/** The default start of a business day: no show is still on at four. */
+/** The default start of a business day. No show is still running at 04:00. */
 export const usualDayStart = '04:00'
 
 /**
- * Returns a function that gives the venue's business day and hour of an instant.
+ * Returns a function that maps an instant to the venue's business day and hour.
  * @param timeZone IANA name, such as `Europe/Dublin`
- * @param startsAt when a business day begins, such as `04:00`, so that a late show's sales count on its own evening
+ * @param startsAt when a business day begins, such as `04:00`, so that a late show's sales belong to the same evening
  */
 export function businessDays(timeZone: string, startsAt = usualDayStart): (at: number) => VenueMoment {
   // Computing an offset takes 100 times as long as reading it from a cache. Most days have a single offset.
@@ -45,7 +45,7 @@ export function businessDays(timeZone: string, startsAt = usualDayStart): (at: n
   return at => {
     const local = at + offsetAt(at)
     let day = dayAt(at)
-    // A day that has begun goes on when the clocks go back to before its start.
+    // Once a day has started, it continues even if the clocks go back to before its start time.
     if (offsetAt(at - mostSetBackMs) > offsetAt(at))
       for (let end = at - modulo(at, quarterMs); end > at - mostSetBackMs; end -= quarterMs)
         day = Math.max(day, dayAt(end - 1))
@@ -53,13 +53,13 @@ export function businessDays(timeZone: string, startsAt = usualDayStart): (at: n
   }
 }
 
-/** A day such as `2026-11-20`, in days since 1970-01-01. */
+/** Converts a date such as `2026-11-20` to days since 1970-01-01. */
 export const dayNumber = (day: string): number => Date.parse(day) / dayMs
 
 /** The inverse of `dayNumber`. */
 export const dayText = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10)
 
-/** The same instant and hour, counted on another business day. */
+/** The same instant and hour, assigned to another business day. */
 export function onDay({ at, hour }: VenueMoment, businessDay: string): VenueMoment {
   const day = dayNumber(businessDay)
   return { at, day, weekday: weekdayOf(day), hour }
@@ -70,7 +70,7 @@ const weekdayOf = (day: number) => modulo(day + firstWeekday - 1, 7) + 1
 /** Never negative, even for the negative day numbers before 1970. */
 const modulo = (n: number, by: number) => ((n % by) + by) % by
 
-/** Asks once for each number, such as that of a day. */
+/** Memoizes a function of one number, such as a day number. */
 export function remembering<T>(ask: (n: number) => T): (n: number) => T {
   const known = new Map<number, T>()
   return n => {

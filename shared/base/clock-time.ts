@@ -1,6 +1,6 @@
-/* A time of day as people type it, in English or German. Single dates and patterns of dates both read it here. */
+/* Parses a time of day as people type it, in English or German. Used for both single dates and date patterns. */
 
-/** The words that say in which part of the day a time lies, with its first hour and the hour after its last. */
+/** The words for each part of the day, with its start hour (inclusive) and end hour (exclusive). */
 const dayParts: readonly [string, number, number][] = [
   ['mornings?|morgens|vormittags?|früh', 0, 12],
   ['matin[eé]e[sn]?|mats?', 9, 18],
@@ -46,6 +46,6 @@ export function clockTime({
 
 export const isEarly = (time: string): boolean => Number.parseInt(time, 10) < firstUsualHour
 
-/** A reader asks about such a time, and does not choose. */
+/** Whether the time is ambiguous, so that a parser should ask rather than guess. */
 export const isDoubtful = (read: ClockTime): read is { time: string; orLater: string } =>
   read.orLater !== undefined && isEarly(read.time)

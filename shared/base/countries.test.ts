@@ -12,7 +12,7 @@ it.each([
   ['Asia/Kolkata', 'INR'],
   ['UTC', undefined],
   ['Europe/Lond', undefined],
-])('proposes for %s the currency %s', (timeZone, currency) => {
+])('maps %s to the currency %s', (timeZone, currency) => {
   expect(currencyOfTimeZone(timeZone)).toBe(currency)
 })
 
@@ -21,7 +21,7 @@ it.each([
   ['Europe/Berlin', 'Kiel', '24103', 'Mill, 24103 Kiel'],
   ['UTC', 'Kiel', '24103', 'Mill, 24103 Kiel'],
   ['Europe/London', '', '', 'Mill'],
-])('writes an address in %s in its country’s order', (timeZone, city, postalCode, line) => {
+])('formats an address in %s in that country’s order', (timeZone, city, postalCode, line) => {
   expect(venueAddress({ address: 'Mill', city, postalCode, timeZone })).toBe(line)
 })
 

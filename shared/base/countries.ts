@@ -15,13 +15,16 @@ export function countries() {
     .flatMap(code => {
       const locale: Regional = new Intl.Locale(`und-${code}`)
       const timeZones = locale.getTimeZones?.() ?? locale.timeZones ?? []
-      // The runtime reads a former code as today's: DD as DE. Kosovo has no time zone of its own.
+      // The runtime maps obsolete codes to current ones, such as DD to DE. Kosovo has no time zone of its own.
       return locale.region === code && (timeZones.length > 0 || code === 'XK') ? [{ code, timeZones }] : []
     })
   return known
 }
 
-/** The time zone with this name or city. An abbreviation is none: the runtime takes BST for Bangladesh, and GMT has no summer. */
+/**
+ * Finds a time zone by name or city. Abbreviations are rejected: the runtime reads BST as Bangladesh, and GMT has no
+ * summer time.
+ */
 export function typedTimeZone(typed: string): string | undefined {
   const name = typed.trim()
   const plain = (text: string) =>
@@ -43,7 +46,10 @@ export function countryOfTimeZone(timeZone: string): string {
   return of(timeZone) ?? of(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone) ?? ''
 }
 
-/** A currency's code begins with its country's. These are the countries for which that finds none, or a wrong one. */
+/**
+ * A currency code usually starts with the country code. These are the countries where that rule finds no currency, or the
+ * wrong one.
+ */
 const countriesByCurrency = {
   EUR: 'AD AT AX BE BG BL CY DE EE ES FI FR GF GP GR HR IE IT LT LU LV MC ME MF MQ MT NL PM PT RE SI SK SM VA XK YT',
   USD: 'AS BQ EC FM GU MH MP PA PR PW SV TC TL VG VI',
@@ -64,7 +70,7 @@ const countriesByCurrency = {
   VES: 'VE',
 }
 
-/** The currency that people pay with in a time zone, if it is known. */
+/** The local currency of a time zone, if known. */
 export function currencyOfTimeZone(timeZone: string): string | undefined {
   const country = countryOfTimeZone(timeZone)
   if (!country) return undefined

@@ -1,6 +1,6 @@
 const list = (codes: string) => codes.split(/\s+/)
 
-/** The currencies of ISO 4217, by the decimals of their minor unit. */
+/** The ISO 4217 currencies, by number of decimal places. */
 const byDecimals = {
   0: list(`BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF`),
   2: list(`AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BMD BND BOB BOV BRL BSD BTN BWP BYN BZD CAD
@@ -14,8 +14,8 @@ const byDecimals = {
 }
 
 /**
- * ISO 4217 gives these currencies decimals, but releases up to 0.4.0 accepted only whole units, so amounts are stored
- * as whole units. With decimals, every stored price would become a hundredth of itself.
+ * ISO 4217 gives these currencies decimals, but releases up to 0.4.0 accepted only whole units, so amounts are stored as
+ * whole units. Switching to decimals would divide every stored price by a hundred.
  */
 const storedWhole = list('AFN ALL COP HUF IDR IQD IRR KPW LAK LBP MGA MMK PKR RSD SLL SOS SYP YER')
 
@@ -59,7 +59,10 @@ const notes: Record<string, readonly number[]> = {
   ZAR: [10, 20, 50, 100, 200],
 }
 
-/** The notes of a currency in minor units. For one that is not listed: round sums of the size of `totalMinor`. */
+/**
+ * A currency's banknotes in minor units. For an unlisted currency, returns round amounts of the same magnitude as
+ * `totalMinor`.
+ */
 export function notesMinor(code: string, totalMinor: number): number[] {
   const unit = 10 ** currencyDigits(code)
   const size = Math.max(unit, 10 ** Math.floor(Math.log10(totalMinor)))

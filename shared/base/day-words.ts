@@ -45,8 +45,10 @@ function testOf(typed: string, today: string): DayTimePredicate | undefined {
 }
 
 /**
- * Reads `saturday`, `26 dec`, `2026`, `26.12.2026`, `26.12.26`, `12.2026`, `2026-12-26`, `tomorrow` and `20:00` in a search.
- * @returns the other words, and whether an event is on then; undefined where no word names a day or a time
+ * Recognises `saturday`, `26 dec`, `2026`, `26.12.2026`, `26.12.26`, `12.2026`, `2026-12-26`, `tomorrow` and `20:00` in a
+ * search.
+ * @returns the remaining words, and a test for whether an event is on at that time; undefined if no word is a day or a
+ * time
  */
 export function daysNamed(typed: string, nowMs: number, timeZone: string) {
   // Short words such as the German `so` and `do` are too common in titles.
@@ -71,7 +73,7 @@ export function daysNamed(typed: string, nowMs: number, timeZone: string) {
       start: string
       end?: string | undefined
     }): boolean {
-      // In "Need You Tonight 2023", only the year names a day.
+      // Words in the event's name are not dates: in "Need You Tonight 2023", only the year is.
       const inName = name.split(/[\s,]+/).map(joined)
       const tests = dayWords.flatMap(({ word, test }) => (inName.includes(word) ? [] : test))
       const [first = '', time = ''] = local(Date.parse(start))

@@ -12,23 +12,23 @@ const isUnmarked = (typed: string) => /^(9|1[012])([:.]\d\d)?$/.test(typed.trim(
 export const isTimeAlone = (typed: string): boolean =>
   /^\s*([01]?\d|2[0-3])([:.h]?[0-5]\d)?\s*([ap]m|h|uhr)?\s*$/i.test(typed)
 
-/** A time that was typed alone, and read on the day of `near`, in the same night as `near`. */
+/** Takes a bare time that was parsed on the date of `near`, and moves it to the same night as `near`. */
 export function onEveningOf(near: string, read: string): string {
   if (isEvening(near)) return later(read, Number(isSmallHour(read)))
   return isSmallHour(near) && read.slice(11) >= '12:00' ? later(read, -1) : read
 }
 
-/** A day that was typed alone for a show after midnight means that day's night. */
+/** For a show after midnight, a date typed without a time means the night that follows that day. */
 export const onNightOfDay = (read: string): string => later(read, Number(isSmallHour(read)))
 
-/** `9.45` over an evening's start stays in the evening. */
+/** Typing `9.45` over an evening start time keeps it in the evening. */
 export const overStart = (read: string, typed: string, before: string): string =>
   isUnmarked(typed) && isEvening(before) && read.slice(11) < '12:00' ? laterOnClock(read, 12 * hourMs) : read
 
 /**
- * Gives a time that was typed without a day its place beside a start: an end is the first such time after the start, and
- * the close of a sale the nearest one.
- * @param read the time as it was read, on the day that its field had. It stays there if that is another day of a festival.
+ * Resolves a time typed without a date, relative to a start. An end is the first such time after the start, and the close
+ * of sales is the nearest one.
+ * @param read the parsed time, on the field's previous date. It is left unchanged if that is another day of a festival.
  */
 export function besideStart(field: 'end' | 'salesUntil', start: string, read: string, typed: string): string {
   if (read.slice(0, 10) !== start.slice(0, 10)) return read

@@ -31,7 +31,7 @@ it.each([
   expect(answersTo(typed, name)).toBe(true)
 })
 
-it('finds a word by its beginning, an address by its own, and a telephone number however it is written', () => {
+it('finds words and email addresses by prefix, and telephone numbers in any format', () => {
   const text = searchText('María Okafor', { handles: ['m.o@example.com'], phone: '+353 87 123 4567' })
   const finds = (typed: string) => seeker(typed)(text)
   const meant = ['oka ma', 'M.O@exa', '087 1234567', '00353871234567', '4567']
@@ -39,7 +39,7 @@ it('finds a word by its beginning, an address by its own, and a telephone number
   expect(['ria', 'okaforx', 'com', '087 1234568', ' ,; '].filter(finds)).toEqual([])
 })
 
-it('does not take every e after a vowel for an umlaut', () => {
+it('does not treat every e after a vowel as an umlaut', () => {
   expect(answersTo('joe', 'John Quist')).toBe(false)
 })
 
@@ -48,12 +48,12 @@ it.each([
   ['0049 (0)30 55501', '030/55501'],
   ['+353 21 4321', '(021) 4321'],
   ['+1 555 0100', '555-0100'],
-])('finds %s by %s, and the other way round', (abroad, home) => {
+])('finds %s by %s, and vice versa', (abroad, home) => {
   const finds = (typed: string, phone: string) => seeker(typed)(searchText('Ute', { phone }))
   expect([finds(abroad, home), finds(home, abroad), finds(abroad, '040 55501')]).toEqual([true, true, false])
 })
 
-it('keeps the zero of a telephone number’s last digits', () => {
+it('keeps a leading zero when searching by a telephone number’s last digits', () => {
   const found = (typed: string) =>
     ['087 555 0128', '020 912 8707', '+353 21 4321'].filter(phone => seeker(typed)(searchText('', { phone })))
   expect([found('0128'), found('0214')]).toEqual([['087 555 0128'], ['+353 21 4321']])

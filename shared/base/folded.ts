@@ -34,7 +34,7 @@ export const joined = (text: string): string => folded(text).replaceAll(' ', '')
 
 const twoLetters: Record<string, string> = { ä: 'ae', ö: 'oe', ü: 'ue', ø: 'oe', å: 'aa' }
 
-/** A text, and its other spelling if it has one: Müller is also written Mueller. */
+/** The text and its alternative spelling, if any: Müller is also written Mueller. */
 function spellings(text: string): string[] {
   const own = text.normalize().toLowerCase()
   const other = own.replace(/[äöüøå]/g, letter => twoLetters[letter] ?? letter)
@@ -49,7 +49,7 @@ export function wordsOnwards(name: string, most = 6): string[] {
   })
 }
 
-/** The words that somebody typed, each in its spellings. Apostrophes and hyphens do not split words. */
+/** Splits typed text into words, each with its alternative spellings. Apostrophes and hyphens do not split words. */
 export const typedWords = (typed: string): string[][] =>
   typed
     .split(/[\s,]+/)
@@ -61,10 +61,10 @@ const withMac = (word: string): string[] => [
   ...new Set([word, word.replace(/^mc(?=.)/, 'mac'), word.replace(/^mac(?=...)/, 'mc')]),
 ]
 
-/** Guests give a title that their order lacks. */
+/** Customers may give a title that is not on their order. */
 const titleFirst = /^\s*(?:(?:mrs?|ms|miss|dr|prof|herrn?|frau)\.?\s+)+(?=\p{L})/iu
 
-/** The text that `seeker` searches. An address or a username matches only by its beginning. */
+/** The text that `seeker` searches. Email addresses and usernames match only by prefix. */
 export function searchText(
   name: string,
   {
@@ -81,14 +81,14 @@ export function searchText(
   ].join(' ')
 }
 
-/** The end of a telephone number is the same with and without the country's code. */
+/** The end of a telephone number is the same with or without the country code. */
 const phoneEndDigits = 8
 
 /** Finds typed digits in the telephone number of a `searchText`. Undefined if something else was typed. */
 function phonePattern(typed: string): RegExp | undefined {
   const [, zeros, digits] = /^(0*)([1-9]\d{2,})$/.exec(joined(typed)) ?? []
   if (digits === undefined) return undefined
-  // The zero before a few digits is one of them, unless a country's code has taken its place.
+  // A zero before a few digits is part of the number, unless a country code has replaced it.
   if (zeros && digits.length < 5) return new RegExp(`#(?:\\d*${zeros}|(?:00)?[1-9]\\d{0,2})${digits}`)
   const national = nationalNumber(typed)
   const atHome = national.length >= 4 ? `|#0*${national}` : ''
@@ -96,8 +96,8 @@ function phonePattern(typed: string): RegExp | undefined {
 }
 
 /**
- * Returns a test for a `searchText`: every typed word begins one of its words, or the typed digits are in its telephone
- * number.
+ * Returns a predicate for a `searchText`. It matches if every typed word is a prefix of one of its words, or if the typed
+ * digits are in its telephone number.
  */
 export function seeker(typed: string): (text: string) => boolean {
   const beginsWord = (spelled: string[]) => {
@@ -114,6 +114,6 @@ export function seeker(typed: string): (text: string) => boolean {
       (inPhone?.test(text) ?? false))
 }
 
-/** For a short list that is filtered while somebody types; nothing typed keeps everything. */
+/** For filtering a short list as the user types. Empty input matches everything. */
 export const answersTo = (typed: string, name: string): boolean =>
   typed.trim() === '' || seeker(typed)(searchText(name))

@@ -4,7 +4,7 @@ import { z } from 'zod'
 /** An id that the application generates: events, areas, baskets, orders. At most 120 characters of `[A-Za-z0-9._-]`. */
 export const id = z.string().regex(/^[A-Za-z0-9._-]{1,120}$/)
 
-/** A name a person chose, such as a username: printable text without lone surrogates. Keys hold it percent-encoded. */
+/** A user-chosen name, such as a username: printable text without lone surrogates. It is percent-encoded in keys. */
 export const nameId = z
   .string()
   .min(1)
@@ -20,7 +20,7 @@ export function newId(): string {
 export function encodeIdPart(text: string): string {
   if (/^[\w.-]*$/.test(text)) return text
   return text.replace(/[^A-Za-z0-9._-]+/gu, run =>
-    // encodeURIComponent leaves these five as they are; a key must not.
+    // encodeURIComponent does not escape these characters, but keys must not contain them.
     encodeURIComponent(run).replace(/[!'()*~]/g, char => `%${char.charCodeAt(0).toString(16).toUpperCase()}`),
   )
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** Each language by the name of its folder, with what it calls itself. */
+/** Each language's native name, keyed by its folder name. */
 export const languageNames = { en: 'English', de: 'Deutsch' }
 
 export type Language = keyof typeof languageNames
@@ -9,6 +9,6 @@ export const languages = Object.keys(languageNames) as Language[]
 
 export const language = z.enum(languages)
 
-/** Our language for a tag such as `de-AT`; undefined for others, also those of a later release. */
+/** The supported language for a tag such as `de-AT`. Undefined for any other, including languages added in a later release. */
 export const knownLanguage = (tag: string | null | undefined): Language | undefined =>
   languages.find(language => language === tag?.split('-')[0])

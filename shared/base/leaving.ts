@@ -1,2 +1,2 @@
-/** How long a closing window waits until its basket is put aside. The cluster may be silent. */
+/** How long a closing window waits for its basket to be parked, since the cluster may not respond. */
 export const leavingMs = 2_000

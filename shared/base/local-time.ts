@@ -1,33 +1,33 @@
 import { keepNewest } from './keep-newest'
 
 /**
- * The instant (epoch milliseconds) at which a clock in `timeZone` shows `local` (`2026-11-20T19:30`). A time that the
- * clock skips becomes later by as much as is skipped; a time that it shows twice is the first one. Temporal calls this
- * rule `compatible`.
+ * The instant (epoch milliseconds) at which a clock in `timeZone` shows `local` (`2026-11-20T19:30`). A skipped time is
+ * moved forward by the length of the gap, and a repeated time resolves to its first occurrence. Temporal calls this rule
+ * `compatible`.
  *
  * @returns undefined if `local` is not a date and time.
  */
 export function instantAt(local: string, timeZone: string): number | undefined {
   const asUtc = Date.parse(`${local}Z`)
-  // `Date.parse` takes the 30th of February for a day in March.
+  // `Date.parse` rolls 30 February over into March.
   if (Number.isNaN(asUtc) || new Date(asUtc).toISOString().slice(0, 16) !== local) return undefined
-  // No clock is a whole day from UTC, so these are the offsets before and after a change near `local`.
+  // No zone is a whole day away from UTC, so these are the offsets before and after any change near `local`.
   const before = asUtc - clockOffsetMs(asUtc - dayMs, timeZone)
   const after = asUtc - clockOffsetMs(asUtc + dayMs, timeZone)
   return [before, after].find(instant => localAt(instant, timeZone) === local) ?? before
 }
 
-/** A local time as milliseconds on a clock that never changes; NaN for any other text. */
+/** A local time in milliseconds, ignoring clock changes; NaN for any other text. */
 export const onClock = (local: string): number =>
   /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(local) ? Date.parse(`${local}Z`) : Number.NaN
 
-/** A local time so much later on that clock. A text that is no such time stays as it is. */
+/** Adds `ms` to a local time, ignoring clock changes. Invalid text is returned unchanged. */
 export function laterOnClock(local: string, ms: number): string {
   const at = onClock(local) + ms
   return Number.isNaN(at) ? local : new Date(at).toISOString().slice(0, 16)
 }
 
-/** When clocks in `timeZone` show the time of `start` on the next day. */
+/** The instant with the same local time as `start`, one day later in `timeZone`. */
 export function dayLater(start: number, timeZone: string): number {
   return instantAt(laterOnClock(localAt(start, timeZone), dayMs), timeZone) ?? start + dayMs
 }
@@ -61,7 +61,7 @@ export function clockOffsetMs(instant: number, timeZone: string): number {
   return offset === offsetOnDay(day + 1, timeZone) ? offset : askOffset(instant, timeZone)
 }
 
-/** Asking the runtime is slow, and clocks change on few days. */
+/** Cached, because querying the runtime is slow and the offset rarely changes. */
 const offsets = new Map<string, number>()
 
 /** The offset at the beginning of a day in UTC. */
@@ -74,7 +74,7 @@ function offsetOnDay(day: number, timeZone: string): number {
   return offset
 }
 
-/** Making a format takes far longer than using it. */
+/** Cached, because creating a formatter is far slower than using one. */
 const clocks = new Map<string, Intl.DateTimeFormat>()
 
 function askOffset(instant: number, timeZone: string): number {

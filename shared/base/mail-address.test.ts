@@ -26,6 +26,6 @@ test.each([
   ['ann@example.org,bob@example.org', undefined],
   ['ann@example.org\r\nBcc: bob@example.org', undefined],
   [`${'a'.repeat(243)}@example.org`, undefined],
-])('mail, counter, window and API all read %j as %s', (typed, read) => {
+])('mail, counter, kiosk and API all read %j as %s', (typed, read) => {
   expect(rules.map(rule => rule?.safeParse(typed).data)).toEqual(rules.map(() => read))
 })

@@ -8,7 +8,10 @@ const label = String.raw`[\p{L}\p{M}\p{N}-]`
 const shape = new RegExp(String.raw`^${word}(\.${word})*@(${label}+\.)+\p{L}${label}+$`, 'u')
 const hasPlainDomain = (address: string) => /@[a-z\d.-]+$/i.test(address)
 
-/** `ute@bühne.example` as every mail server takes it: `ute@xn--bhne-0ra.example`. Any other text stays as it is. */
+/**
+ * Converts the domain to Punycode, which every mail server accepts: `ute@bühne.example` becomes
+ * `ute@xn--bhne-0ra.example`. Any other text is returned unchanged.
+ */
 export function withPlainDomain(address: string): string {
   if (hasPlainDomain(address) || !shape.test(address)) return address
   const [mailbox, domain] = address.split('@')
@@ -17,8 +20,8 @@ export function withPlainDomain(address: string): string {
 }
 
 /**
- * The one rule for email addresses: one address without a name, in which nothing can end a header or begin a second
- * address. Both spellings of a domain give the same result.
+ * The shared schema for email addresses: a single address without a display name, containing nothing that could end a
+ * header or start a second address. Unicode and Punycode domains give the same result.
  */
 export const mailAddress = z
   .string()

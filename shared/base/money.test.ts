@@ -17,7 +17,7 @@ describe('an amount', () => {
     expect(amountMinor.safeParse(value).success).toBe(false)
   })
 
-  it('is shown with the decimals of its currency, or without them where they are zero', () => {
+  it('is shown with its currency’s decimals, or without them if they are zero', () => {
     expect(formatMoney(6_800, 'EUR')).toBe('€68.00')
     expect(formatMoney(6_800, 'EUR', 'short')).toBe('€68')
     expect(formatMoney(-0, 'EUR', 'short')).toBe('€0')
@@ -28,7 +28,7 @@ describe('an amount', () => {
 })
 
 describe('the price of a ticket', () => {
-  it('leaves the total of the largest group an amount, with a fee as high on each', () => {
+  it('is capped so that the largest group’s total is a valid amount, even with the maximum fee on each ticket', () => {
     const most = priceMinor.maxValue ?? Number.POSITIVE_INFINITY
     expect(amountMinor.safeParse(2 * most * largestGroup).success).toBe(true)
     expect(typedPrice('2500000', 'EUR')).toBe(most)
@@ -42,7 +42,7 @@ describe('the quick notes', () => {
     expect(likelyTenders(11_400, 'EUR')).toEqual([11_500, 12_000, 15_000])
   })
 
-  it('are always more than the total, ascending, and none for nothing', () => {
+  it('always exceed the total, are in ascending order, and are empty for a zero total', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1_000_000 }),
@@ -81,7 +81,7 @@ describe('typedMinor', () => {
   })
 })
 
-it('types, stores and prints a price of every currency without a changed digit', () => {
+it('parses, stores and prints a price in every currency without changing a digit', () => {
   for (const code of currencyCodes) {
     expect(typedMinor(amountText(1_234_567, code), code), code).toBe(1_234_567)
     expect(formatMoney(1_234_567, code).replace(/\D/g, ''), code).toBe('1234567')
@@ -94,7 +94,7 @@ it('types, stores and prints a price of every currency without a changed digit',
   ])
 })
 
-it('offers notes that exist', () => {
+it('offers only real banknotes', () => {
   expect(likelyTenders(3_500, 'JPY')).toEqual([4_000, 5_000, 10_000])
   expect(likelyTenders(8_080, 'HUF')).toEqual([8_500, 9_000, 10_000])
   expect(likelyTenders(8_90, 'CHF')).toEqual([10_00, 20_00, 50_00])
@@ -112,6 +112,6 @@ it.each([
   ['1.50p', 'GBP', undefined],
   ['€22', 'GBP', undefined],
   ['1£2', 'GBP', undefined],
-])('takes the sign of “%s” only if it is that of %s', (typed, code, minor) => {
+])('accepts the currency symbol in “%s” only if it matches %s', (typed, code, minor) => {
   expect(typedMinor(typed, code)).toBe(minor)
 })

@@ -4,7 +4,7 @@ import { currencyDigits, notesMinor } from './currencies'
 /** An amount in the currency's smallest unit (cents), never negative. Capped so that sums stay exact integers. */
 export const amountMinor = z.number().int().min(0).max(1_000_000_000_000)
 
-/** What one ticket costs, or the fee on one: capped so that the largest group's total is still an amount. */
+/** The price of one ticket, or the fee on one. Capped so that the largest group's total is still a valid amount. */
 export const priceMinor = amountMinor.max(250_000_000)
 
 /** ISO 4217 code. */
@@ -28,7 +28,7 @@ export function typedMinor(typed: string, currency: string): number | undefined 
   return amountMinor.safeParse(minor).success ? minor : undefined
 }
 
-/** Removes the currency's own sign or code, before or after the amount. */
+/** Removes the currency's symbol or code, before or after the amount. */
 function unsigned(typed: string, code: string): string {
   const [, before = '', amount = typed, after = ''] = /^(\D*)(\d(?:.*\d)?)(\D*)$/.exec(typed) ?? []
   const sign = (before + after).trim().toUpperCase()
@@ -37,20 +37,20 @@ function unsigned(typed: string, code: string): string {
   return [code, symbol, symbol.replace(/^[A-Z]+/, '')].includes(sign) ? amount : typed
 }
 
-/** Removes the thousands separators of `1.000,50`, `1,000.50` and `1 000`. `1.000` is ambiguous, and stays. */
+/** Removes the thousands separators from `1.000,50`, `1,000.50` and `1 000`. `1.000` is ambiguous, so it is left unchanged. */
 function ungrouped(typed: string): string {
   const [, whole, mark = '', fraction = ''] =
     /^([1-9]\d{0,2}([.,'’\s])\d{3}(?:\2\d{3})*)((?!\2)[.,]\d*)?$/.exec(typed) ?? []
   return whole === undefined || /^\d+[.,]\d+$/.test(typed) ? typed : whole.replaceAll(mark, '') + fraction
 }
 
-/** `typedMinor` for a ticket's price: also undefined above the highest allowed price. */
+/** Like `typedMinor`, for a ticket price. Also returns undefined above the maximum price. */
 export function typedPrice(typed: string, currency: string): number | undefined {
   const minor = typedMinor(typed, currency)
   return priceMinor.safeParse(minor).success ? minor : undefined
 }
 
-/** An amount as `typedMinor` reads it: `7.50`. */
+/** Formats an amount so that `typedMinor` can parse it: `7.50`. */
 export function amountText(minor: number, code: string): string {
   const digits = currencyDigits(code)
   return (minor / 10 ** digits).toFixed(digits)
@@ -64,7 +64,7 @@ export function currencySymbol(code: string, locale = 'en'): string {
 
 const formats = new Map<string, Intl.NumberFormat>()
 
-/** `priceMinor` as people read it: `€68.00`. `short` drops decimals that are zero: `€68`. */
+/** Formats an amount for display: `€68.00`. `short` drops decimals that are zero: `€68`. */
 export function formatMoney(
   minor: number,
   code: string,
@@ -90,8 +90,8 @@ export function formatMoney(
 }
 
 /**
- * Up to `count` amounts a customer is likely to hand over for `totalMinor`, ascending, all above the total: the total
- * rounded up to each note. What the quick buttons of the tender offer.
+ * Up to `count` amounts that a customer is likely to hand over for `totalMinor`, for the quick tender buttons. Each is
+ * the total rounded up to a banknote. They are in ascending order, and all above the total.
  */
 export function likelyTenders(totalMinor: number, code: string, count = 3): number[] {
   if (totalMinor <= 0) return []

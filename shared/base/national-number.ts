@@ -1,7 +1,7 @@
-/** No country's code begins another's, so its first digits say whether it has one, two or three. */
+/** No country code is a prefix of another, so the first digits determine whether it is one, two or three digits long. */
 const countryCode = /^(?:\+|00)(?:[17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})/
 
-/** The digits of a telephone number without the country's code and the leading zero: `+49 30 55501` is `3055501`. */
+/** The digits of a telephone number without the country code or leading zero: `+49 30 55501` becomes `3055501`. */
 export const nationalNumber = (phone: string): string =>
   phone
     .replace(/[^\d+]/g, '')

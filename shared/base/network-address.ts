@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** Where a device of the counter listens in the venue's network. */
+/** The address of a counter device on the venue's network. */
 export const networkAddress = z.object({
   host: z
     .string()

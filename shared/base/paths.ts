@@ -6,7 +6,7 @@ export const wholePath = z
   .max(500)
   .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)[^\0]*$/)
 
-/** A path as somebody typed or pasted it. The core reads it, and refuses a wrong one with `BAD_PATH`. */
+/** A path as the user typed or pasted it. The core parses it, and refuses an invalid one with `BAD_PATH`. */
 export const typedPath = z.string().max(4_096)
 
 export const operatingSystem = z.enum(['linux', 'macos', 'windows'])

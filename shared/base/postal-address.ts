@@ -14,7 +14,7 @@ interface Town {
 export const townLine = ({ city, postalCode }: Town, country: string): string =>
   (townFirst.includes(country) ? [city, postalCode] : [postalCode, city]).filter(Boolean).join(' ')
 
-/** The venue's address in one line. Its time zone says which country it is in. */
+/** The venue's address on one line. The country is inferred from its time zone. */
 export function venueAddress(venue: Town & { address?: string | undefined; timeZone: string }): string {
   const town = venue.postalCode ? townLine(venue, countryOfTimeZone(venue.timeZone)) : venue.city
   return [venue.address, town].filter(Boolean).join(', ')

@@ -11,4 +11,4 @@ test.each([
   ['is broken', 'ann@xn--9.example'],
   ['would read as another domain', 'ann@xn--example-.org'],
   ['has a Cyrillic letter among Latin ones', mailAddress.parse('ann@ex\u0430mple.org')],
-])('leaves a domain that %s', (_, stored) => expect(readableAddress(stored)).toBe(stored))
+])('does not decode a domain that %s', (_, stored) => expect(readableAddress(stored)).toBe(stored))

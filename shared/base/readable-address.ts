@@ -1,11 +1,11 @@
 import { toUnicode } from 'nodemailer/lib/punycode'
 import { withPlainDomain } from './mail-address'
 
-/** Such a name can pass for another one, so browsers do not show it either. */
+/** A mixed-script name can impersonate another, so browsers do not decode it either. */
 const mixesScripts = (label: string) =>
   /\p{sc=Latin}/u.test(label) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(label)
 
-/** A stored email address as people write it: `ute@bühne.example`. Typed in again, it gives the same address. */
+/** A stored email address in readable form: `ute@bühne.example`. Entering that form again gives the same stored address. */
 export function readableAddress(address: string): string
 export function readableAddress(address: string | undefined): string | undefined
 export function readableAddress(address: string | undefined) {

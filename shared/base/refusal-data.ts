@@ -1,19 +1,19 @@
-/** What the refusals of several domains carry. */
+/** Data shared by the refusals of several domains. */
 import { z } from 'zod'
 
-/** A slot somebody else has, as far as the transaction's own read could tell. */
+/** A slot that is already claimed, according to the transaction's own read. */
 export const takenPlace = z.looseObject({
   eventId: z.string(),
   areaId: z.string(),
   slot: z.number(),
   placeLabel: z.string(),
   state: z.enum(['hold', 'reservation', 'sale', 'block']),
-  /** The terminal that has it, such as `T02`; absent for a block. */
+  /** The terminal that claimed it, such as `T02`; absent for a block. */
   terminalId: z.string().optional(),
   sellerName: z.string().optional(),
-  /** For a block: the reason that its author gave. */
+  /** For a block: the reason that was given. */
   reason: z.string().optional(),
-  /** Set if this place is the rival of the one that was asked for: the place that its claim has ended. */
+  /** Set if this place is a rival of the requested one. Identifies the requested place, which this claim makes unavailable. */
   ends: z.looseObject({ slot: z.number(), placeLabel: z.string() }).optional(),
 })
 export type TakenPlace = z.infer<typeof takenPlace>
@@ -22,7 +22,7 @@ export type TakenPlace = z.infer<typeof takenPlace>
 export const basketEnd = z.enum(['put-aside', 'recalled', 'handed-over', 'taken-over', 'moved', 'freed'])
 export type BasketEnd = z.infer<typeof basketEnd>
 
-/** Free places of one area, as the cluster counted them. */
+/** The available places in one area, as counted in the cluster. */
 export const placesLeft = z.looseObject({
   eventId: z.string(),
   areaId: z.string(),

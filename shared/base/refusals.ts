@@ -5,7 +5,7 @@ import { none } from './refusal-data'
 /** The kinds of key that a restore can lock. */
 export const lockedKind = z.enum(['order', 'gift', 'voucher', 'drawer', 'settlement'])
 
-/** What can be missing. Each code is its English noun too, and programs read it. */
+/** The things that can be reported as missing. Each code is also the English noun, and API clients rely on it. */
 export type Thing =
   | 'area'
   | 'backup'
@@ -48,7 +48,7 @@ export type Thing =
   | 'voucher'
   | 'zone'
 
-/** What can happen to any call. */
+/** The refusals that any call can return. */
 export const callRefusals = {
   BAD_REQUEST: {
     status: 400,
@@ -58,14 +58,14 @@ export const callRefusals = {
   EDITED_MEANWHILE: { status: 409, data: z.looseObject({ what: message }) },
   STARTING: { status: 503, data: none },
   NO_QUORUM: { status: 503, data: z.looseObject({ isRecovering: z.boolean().optional() }) },
-  /** A change to it was lost in a restore, and waits for an admin's decision. */
+  /** A change to this item was lost in a restore, and is awaiting an admin's decision. */
   LOCKED_AFTER_RESTORE: { status: 503, data: z.looseObject({ kind: lockedKind }) },
   OUTCOME_UNKNOWN: { status: 504, data: z.looseObject({ isFull: z.boolean().optional() }) },
   STORAGE_FULL: { status: 507, data: none },
   /** Etcd rejected the account or the request itself; a retry would fail too. */
   CLUSTER_REFUSED: { status: 502, data: z.looseObject({ why: z.enum(['not-allowed', 'not-accepted']) }) },
   UPDATE_NEEDED: { status: 409, data: z.looseObject({ key: z.string() }) },
-  /** The value to be stored needs a higher level of the venue. */
+  /** The value to be stored needs a higher data format version than the venue has. */
   HOUSE_NOT_RAISED: { status: 409, data: none },
   UNREADABLE: { status: 500, data: z.looseObject({ key: z.string() }) },
 } as const

@@ -1,4 +1,4 @@
-/** The kinds of file that a page may save: each ending with its MIME type. The desktop application refuses all others. */
+/** The file types that a page may save, as a map from extension to MIME type. The desktop application refuses all others. */
 export const fileTypes = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv',
@@ -14,17 +14,17 @@ export type FileEnding = keyof typeof fileTypes
 /** A file's name in any language and alphabet. */
 export type FileName = `${string}.${FileEnding}`
 
-/** A document is shown, to be read and printed now. An export is saved. */
+/** A document is shown for reading and printing straight away, whereas an export is saved. */
 export type FilePurpose = 'shown' | 'saved'
 
 /**
- * The address of a download, which tells the desktop application the file's purpose and name. Chromium's own name for it
- * is just "download" if the system's locale lacks one of its letters.
+ * A download URL that passes the file's purpose and name to the desktop application. Chromium would name the file just
+ * "download" if the name contains a character that the system locale lacks.
  */
 export const downloadAddress = (blobAddress: string, purpose: FilePurpose, name: string): string =>
   `${blobAddress}#purpose=${purpose}&name=${encodeURIComponent(name)}`
 
-/** The name's ending, if a page may save such a file. */
+/** The name's extension, if a page may save that type of file. */
 export function endingOf(name: FileName): FileEnding
 export function endingOf(name: string): FileEnding | undefined
 export function endingOf(name: string): string | undefined {

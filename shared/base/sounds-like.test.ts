@@ -13,7 +13,7 @@ it.each([
   ['Mcarthy', 'Sara McCarthy'],
   ['Okonko', 'Grace Okonkwo'],
   ['Kovalchik', 'Malachy Kowalczyk'],
-])('hears %s in %s', (typed, name) => expect(soundsLike(typed, name)).toBe(true))
+])('matches %s to %s', (typed, name) => expect(soundsLike(typed, name)).toBe(true))
 
 it.each([
   ['Smyth', 'Jo Swift'],
@@ -21,4 +21,4 @@ it.each([
   ['Al', 'Ella Fox'],
   ['087', 'Blank 087'],
   ['', 'Jo Smith'],
-])('does not hear %s in %s', (typed, name) => expect(soundsLike(typed, name)).toBe(false))
+])('does not match %s to %s', (typed, name) => expect(soundsLike(typed, name)).toBe(false))

@@ -1,6 +1,6 @@
 import { folded } from './folded'
 
-/** Spellings that a cashier cannot tell apart through the glass, in the order in which they are replaced. */
+/** Spellings that sound the same through a box office window, in the order in which they are replaced. */
 const alike: readonly (readonly [RegExp, string])[] = [
   [/^(?:ma?c|o )\s*/, ''],
   [/^kn/, 'n'],
@@ -20,7 +20,7 @@ const alike: readonly (readonly [RegExp, string])[] = [
 const soundOf = (word: string) => alike.reduce((sound, [from, to]) => sound.replace(from, to), word)
 const wordsOf = (text: string) => folded(text).split(/(?<!\b(?:o|ma?c)) /)
 
-/** Whether one letter is missing, too many or another. Too many short words differ so little. */
+/** Whether the words differ by one missing, extra or changed letter. Short words are excluded, because too many would match. */
 function isOneLetterOff(one: string, other: string): boolean {
   const at = [...one].findIndex((letter, n) => letter !== other[n])
   const after = (word: string, skipped: number) => word.slice((at < 0 ? one.length : at) + skipped)
@@ -28,7 +28,10 @@ function isOneLetterOff(one: string, other: string): boolean {
   return one.length > 4 && (rests.includes(after(one, 1)) || after(one, 0) === after(other, 1))
 }
 
-/** Whether each typed word sounds like a word of the name: `Smyth` like Smith, `Meier` like Mayer. It is only good for a suggestion. */
+/**
+ * Whether each typed word sounds like a word of the name: `Smyth` like Smith, `Meier` like Mayer. Only accurate enough
+ * for suggestions.
+ */
 export function soundsLike(typed: string, name: string): boolean {
   const words = wordsOf(name)
   return wordsOf(typed).every(

@@ -14,6 +14,6 @@ export const stoppedPhases: readonly TerminalStatus['phase'][] = [
 
 export type DiskPhase = 'disk-full' | 'disk-failed'
 
-/** Whether the till's own disk stops it, and not the cluster. */
+/** Whether the till is stopped by its own disk rather than by the cluster. */
 export const isDiskPhase = (phase: TerminalStatus['phase'] | undefined): phase is DiskPhase =>
   phase === 'disk-full' || phase === 'disk-failed'

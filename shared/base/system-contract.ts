@@ -11,24 +11,26 @@ import { message } from './message'
 import { operatingSystem } from './paths'
 import { venueLanguages } from './venue-languages'
 
-/** What the sign-in screen needs before anybody is signed in. It has passwords only for demo users. */
+/** The data that the sign-in screen needs before a user is signed in. It includes passwords only for demo users. */
 const welcome = z.looseObject({
   version: z.string(),
-  /** What a person types before a subcommand on this computer. */
+  /** The command that runs the CLI on this computer, without a subcommand. */
   cliCommand: z.string().optional(),
   terminalId: z.string(),
   venueName: z.string().optional(),
   timeZone: z.string(),
-  /** When the venue's day of sales begins, such as `04:00`. */
+  /** When the venue's business day begins, such as `04:00`. */
   businessDayStartsAt: z.string().optional(),
   charges,
   goods: goodsOnSale.optional(),
   languages: venueLanguages.optional(),
-  /** The card device of this till. */
-  /** The venue has this release's level, or rises to it by itself. Otherwise an admin must switch the new features on. */
+  /**
+   * The venue is on this release's data format version, or will upgrade automatically. Otherwise an admin must enable the
+   * new features.
+   */
   isSwitchedOn: z.boolean().optional(),
   cardDevice: cardDeviceKind.optional(),
-  /** Nobody can sign in yet: the page offers to make the first admin, or to load the demo. */
+  /** There are no users yet, so the page offers to create the first admin or load the demo. */
   empty: z.boolean(),
   demoUsers: z.array(z.looseObject({ username: z.string(), name: z.string(), role, password: z.string() })),
 })
@@ -40,27 +42,28 @@ const node = z.looseObject({
   answers: z.boolean(),
   leader: z.boolean(),
   version: z.string().optional(),
-  /** The etcd client's error message, if the node does not answer. */
+  /** The etcd client's error message, if the node is unreachable. */
   problem: z.string().optional(),
-  /** The same as a code, where a connection test found it. */
+  /** The problem as a code, if a connection test identified it. */
   cause: connectionProblem.optional(),
-  /** The problems of a node that does answer. */
+  /** The problems of a node that is reachable. */
   findings: z.array(finding).optional(),
 })
 
 /**
- * Whether this terminal can sell, and why not. `revision` and `syncedAt` (instant) say how fresh the screen is;
- * `confirmMs` is the median of the last confirmations of a guarded write.
+ * Whether this terminal can sell and, if not, why. `revision` and `syncedAt` (an instant) show how fresh the screen is.
+ * `confirmMs` is the median latency of recent guarded writes.
  */
 export const terminalStatus = z.looseObject({
   /**
-   * - `electing`: one answer is missing, as when a leader died; selling resumes in a moment.
+   * - `electing`: one request went unanswered, as when a leader dies; selling resumes in a moment.
    * - `full`: the cluster has no space for another sale.
-   * - `corrupt`: a node's data differs from the others', and etcd takes no writes until the node is replaced.
-   * - `refused`: the cluster answers, but does not let this terminal write.
-   * - `disk-full`, `disk-failed`: this terminal's own disk takes no sale into its journal.
-   * - `recovering`: what was done after a restored backup is coming back.
-   * - `kept-out`: no node lets this terminal in. At startup, `nodes` says why; later, an admin has shut it out.
+   * - `corrupt`: a node's data differs from the others', and etcd accepts no writes until the node is replaced.
+   * - `refused`: the cluster responds, but does not let this terminal write.
+   * - `disk-full`, `disk-failed`: this terminal cannot write sales to the journal on its own disk.
+   * - `recovering`: changes made after the restored backup are being replayed.
+   * - `kept-out`: no node accepts this terminal. At start-up, `nodes` gives the reason; later, it means that an admin has
+   * revoked its access.
    */
   phase: z.enum([
     'starting',
@@ -76,7 +79,7 @@ export const terminalStatus = z.looseObject({
     'recovering',
     'stale',
   ]),
-  /** What is being done while starting, as a sentence. */
+  /** The current start-up step, as a sentence. */
   starting: message.optional(),
   /** Why this till's own nodes did not start, as a sentence. The page then offers the recovery options. */
   notStarted: message.optional(),
@@ -87,25 +90,25 @@ export const terminalStatus = z.looseObject({
   /** The revision at which `welcome` last changed. Fetch `welcome` again when this changes. */
   welcomeRevision: z.number(),
   syncedAt: z.string().optional(),
-  /** Values in the cluster that could not be read; the admin sees which. */
+  /** The number of unreadable values in the cluster. Admins can see the list. */
   unreadable: z.number(),
   /**
-   * Terminals, possibly including this one, whose clock differs from the median of all; negative means behind. If it is
-   * unclear which clock is right: the terminals that differ from this one, and by how much.
+   * The terminals, possibly including this one, whose clock differs from the median; negative means behind. If it is
+   * unclear which clock is right, lists the terminals that differ from this one instead, and by how much.
    */
   clockDeviations: z
     .array(z.looseObject({ terminalId: z.string(), aheadMs: z.number(), isSure: z.boolean() }))
     .default([]),
   /**
-   * The terminal whose application runs the nodes, and stops them when it exits. `isClosed`: it was closed. Absent if
-   * the nodes run independently.
+   * The terminal whose application runs the nodes, and stops them when it exits. `isClosed`: that application has been
+   * closed. Absent if the nodes run independently.
    */
   nodesAt: z.looseObject({ terminalId: z.string(), isClosed: z.boolean() }).optional(),
-  /** This till has found selling stopped at its start, so the stop may be older than `since`. */
+  /** Selling had already stopped when this till started, so the outage may have begun before `since`. */
   wasStoppedAtStart: z.boolean().optional(),
-  /** This till is making room, so the nodes pause on purpose. */
+  /** This till is reclaiming space, so the nodes are pausing deliberately. */
   isMakingRoom: z.boolean().optional(),
-  /** The last window was closed while these terminals use this one's nodes. A new window asks for confirmation. */
+  /** The terminals that were using this terminal's nodes when its last window was closed. A new window asks for confirmation. */
   closing: z.array(z.string()).optional(),
   /** The operating system of the till's computer, which may differ from the browser's. */
   system: operatingSystem.optional(),
@@ -118,9 +121,9 @@ export type TerminalStatus = z.infer<typeof terminalStatus>
 export const systemContract = {
   welcome: reads('anyone').output(welcome),
   status: reads('anyone').input(z.strictObject({ resume })).output(feedOf(terminalStatus, terminalStatus)),
-  /** Answers `closing`: the application stays open. */
+  /** Answers the `closing` prompt by keeping the application open. */
   stayOpen: reads('anyone').input(z.strictObject({})).output(z.looseObject({})),
-  /** Answers `closing`: the application ends, and its nodes with it. Does nothing unless the question is open. */
+  /** Answers the `closing` prompt by quitting the application and its nodes. Does nothing unless the prompt is open. */
   end: reads('anyone').input(z.strictObject({})).output(z.looseObject({})),
   /** Moves the demo's data aside, and restarts the till without a venue. */
   endDemo: writes('cashier')

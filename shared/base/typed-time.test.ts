@@ -4,7 +4,7 @@ import { readLocal, readMoment, withClockTime } from './typed-time'
 /** A Wednesday. */
 const now = '2026-12-23T15:10'
 
-describe('a date and a time as somebody types them', () => {
+describe('a typed date and time', () => {
   it.each([
     ['26 Dec 19:00', '2026-12-26T19:00'],
     ['Sat 26 Dec 2026, 19:00', '2026-12-26T19:00'],
@@ -87,6 +87,6 @@ it.each([
   ['Fri 26 Dec 19:00', { ask: 'weekday', day: '2026-12-26' }],
   ['26 Dec', { hasTime: false }],
   ['sat 19.10 Uhr', { local: '2026-12-26T19:10' }],
-])('says what “%s” leaves open', (typed, reading) => {
+])('reports what is ambiguous about “%s”', (typed, reading) => {
   expect(readMoment(withClockTime(typed, false), now)).toMatchObject(reading)
 })

@@ -21,7 +21,7 @@ const weekdayName = /\b(?<word>sun|mon|tue|wed|thu|fri|sat)(?:s|rs?|(?:s|nes|rs|
 /** A two-digit year needs an apostrophe: `2 Jan 20` means eight in the evening. */
 const year = "(?:[\\s,./-]+(?<year>20\\d\\d|'\\d\\d)(?![\\d:.h]))?"
 
-/** Each way to write a day, the plainest first. An ambiguous date is read as day, then month. */
+/** The supported date formats, least ambiguous first. An ambiguous date is read as day, then month. */
 const dayForms: readonly [RegExp, (parts: TimeMatchGroups, today: DateParts) => DateParts | undefined][] = [
   [/(?<year>\d{4})-(?<month>\d\d?)-(?<day>\d\d?)t?/, dated],
   [new RegExp(`(?<day>\\d\\d?)(?:st|nd|rd|th|\\.)?\\s*${monthName}${year}`), dated],
@@ -31,7 +31,7 @@ const dayForms: readonly [RegExp, (parts: TimeMatchGroups, today: DateParts) => 
   [weekdayName, named],
 ]
 
-/** What a text says, or what must be asked first: the half of the day, or whether the weekday or the date is meant. */
+/** The parsed value, or the question to ask first: morning or evening, or whether the weekday or the date is meant. */
 type ParsedTime =
   | { local: string; hasTime: boolean }
   | { ask: 'half'; time: string; orLater: string }
@@ -64,13 +64,13 @@ export function readMoment(typed: string, now: string, before = ''): ParsedTime 
   return isDoubtful(read) ? { ask: 'half', ...read } : { local, hasTime: true }
 }
 
-/** As `readMoment`, for a field that asks no questions: a doubtful text cannot be read. */
+/** Like `readMoment`, for a field that cannot ask questions: ambiguous text is treated as invalid. */
 export function readLocal(typed: string, now: string, before = ''): string | undefined {
   const read = readMoment(typed, now, before)
   return read && 'local' in read ? read.local : undefined
 }
 
-/** Where the day is known or named, `19.10` is a time. `19.10.` stays a day. */
+/** If the day is known or given, `19.10` is a time. `19.10.` is always a date. */
 export function withClockTime(typed: string, hasDay: boolean): string {
   return typed.replace(
     /(^\s*|\p{L}[.,]*\s+)([01]?\d|2[0-3])\.([0-5]\d)([\s\p{L}]*)$/u,

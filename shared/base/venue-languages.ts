@@ -7,11 +7,14 @@ const name = z.string().trim().min(1).max(200)
 /** Any tag, since a later release may have more languages. */
 const tag = z.string().max(20)
 
-/** What the venue calls one of its areas, tickets, prices or events in a language: `Stalls` is `Parkett` in `de`. */
+/** The venue's translation of the name of an area, ticket, price or event: `Stalls` is `Parkett` in `de`. */
 export const ownName = z.object({ language: tag, name, text: name })
 export type OwnName = z.infer<typeof ownName>
 
-/** The language of receipts, invoices and exports; that of tickets unless a sale names another; and the venue's own names. */
+/**
+ * The language for receipts, invoices and exports, the default language for tickets (a sale can override it), and the
+ * venue's translations of its own names.
+ */
 export const venueLanguages = z.object({
   books: tag,
   tickets: tag,
@@ -24,7 +27,10 @@ export const allEnglish: VenueLanguages = { books: 'en', tickets: 'en', names: [
 export const languageFor = (use: 'books' | 'tickets', venue: VenueLanguages = allEnglish): Language =>
   knownLanguage(venue[use]) ?? 'en'
 
-/** Makes a function that gives the venue's word for a name in a language, or else the name. Letter case does not matter. */
+/**
+ * Returns a function that translates a name using the venue's translations, falling back to the name itself.
+ * Case-insensitive.
+ */
 export function namesIn(language: Language, names: readonly OwnName[]): (name: string) => string {
   const words = new Map(
     names.filter(name => name.language === language).map(name => [name.name.toLowerCase(), name.text]),

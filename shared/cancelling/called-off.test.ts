@@ -3,7 +3,7 @@ import { scannedPaper } from '../moves/moved-tickets'
 import type { Order } from '../orders/order'
 import { linesLost } from './called-off'
 
-it('tells the papers of a cancelled order apart', () => {
+it('distinguishes between the printed tickets of a cancelled order', () => {
   const place = (slot: number) => ({ eventId: 'friday', areaId: 'hall', slot })
   const order = {
     status: 'sold',

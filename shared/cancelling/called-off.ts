@@ -5,9 +5,9 @@ import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orde
 import { hasValidTickets } from '../orders/order-states'
 import { dueFor } from '../orders/way-back'
 
-/* What a cancelled or postponed performance, one that was "called off", means for an order. */
+/* How a cancelled or postponed ("called off") performance affects an order. */
 
-/** The id of the step that a cancellation takes on an order. It is the same at every till. */
+/** The id of the step that a cancellation applies to an order. It is the same at every till. */
 export const cancellingStep = (cancellation: { operationId: string }, orderId: string): string =>
   `${cancellation.operationId}.${orderId}`
 
@@ -17,36 +17,45 @@ export const isCancellingStep = ({ orderId }: Order, operationId: string) =>
 export const isCalledOff = (order: Order, { operationId, postponedEventId }: Refund) =>
   postponedEventId !== undefined || isCancellingStep(order, operationId)
 
-/** Whether the cancellation of this performance took tickets from the order. */
+/** Whether cancelling this performance removed tickets from the order. */
 export const lostToCancellation = (order: Order, eventId: string): boolean =>
   order.cancelled?.some(cancellation => cancellation.eventId === eventId) ||
   order.refunds.some(
     refund => isCancellingStep(order, refund.operationId) && refund.lines.some(line => line.eventId === eventId),
   )
 
-/** The money that is still due because a performance was called off. */
+/** The refunds still due because a performance was cancelled or postponed. */
 export const dueCalledOff = (order: Order): Refund[] =>
   order.refunds.filter(refund => refund.status === 'due' && isCalledOff(order, refund))
 
-/** Whether the order is a blank whose money is all due back, and none has left. A void can then still correct its typing. */
+/**
+ * Whether the order is a manual ticket whose refunds are all still due, with none paid out. If so, it can still be voided
+ * to correct a typing mistake.
+ */
 export const isManualTicketDueBack = (order: Order): boolean =>
   order.blank !== undefined && order.refunds.length > 0 && dueCalledOff(order).length === order.refunds.length
 
-/** Whether such money is due to this card. Booking the payment as cash would let it leave the drawer. */
+/**
+ * Whether such a refund is due to this card payment. Correcting the payment to cash would let the refund be paid from the
+ * drawer.
+ */
 export const isDueToCard = (order: Order, payment: Payment): boolean =>
   payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
-/** What goes back for these tickets when the venue calls their performance off: their price and their fees. */
+/** The refund for these tickets when the venue cancels or postpones their performance: their price plus their fees. */
 export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>
   unplaced(order).length > 0
     ? order.totalMinor
     : Math.min(refundableMinor(order, lines) + feesBorneMinor(order, lines), leftForTicketsMinor(order))
 
-/** Whether the order is a paid blank of this performance that got no place, and has not been given back. */
+/** Whether the order is a paid manual ticket for this performance that was not allocated a place and has not been refunded. */
 export const isDoubleSaleAt = (order: Order, eventId: string): boolean =>
   order.blankOf === eventId && keptGoods(order).length > 0
 
-/** Whether the order is a blank whose guest has not given it back. Calling the performance off sends nobody home. */
+/**
+ * Whether the order is a manual ticket that the customer has not returned. Cancelling or postponing the performance does
+ * not count as a return.
+ */
 export const isManualTicketInUse = (order: Order): boolean =>
   order.blankOf !== undefined &&
   hasValidTickets(order) &&
@@ -54,26 +63,26 @@ export const isManualTicketInUse = (order: Order): boolean =>
     keptLines(order).some(({ eventId }) => eventId === order.blankOf) ||
     order.refunds.some(refund => isCalledOff(order, refund)))
 
-/** The ticket that a blank without a place was sold as. Any other order has none. */
+/** For a manual ticket without a place, the ticket it was sold as. Empty for any other order. */
 export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
   blankTicket && lines.length === 0 ? [blankTicket] : []
 
-/** The tickets that the guests have paid for or reserved, with the one that a clash still owes its guest. */
+/** The paid or reserved tickets, including the one that is still owed to the customer after a double sale. */
 const ticketsOwed = (order: Order): TicketLine[] => [
   ...keptLines(order),
   ...unplaced(order).filter(line => isDoubleSaleAt(order, line.eventId)),
 ]
 
-/** The tickets that one step took from an order because their performance was called off, and their money. */
+/** The tickets that one step removed from an order because their performance was cancelled or postponed, and their refunds. */
 export interface CancellationLoss {
   operationId: string
   lines: TicketLine[]
   refunds: Refund[]
-  /** The order that was begun for another date. It may never have been made. */
+  /** The order that was started for another date. It may never have been created. */
   rebookedIn: string | undefined
 }
 
-/** The tickets for a performance that this step took from the order. */
+/** The tickets for a performance that this step removed from the order. */
 export function linesLost(order: Order, eventId: string, operationId: string): TicketLine[] {
   const returned = order.refunds
     .filter(refund => refund.operationId === operationId)
@@ -96,7 +105,7 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Cancel
   })
 }
 
-/** Whether the tickets were paid, and their money is still in the venue, so that it can pay for another date. */
+/** Whether the tickets were paid for and the venue still holds the money, so that it can be put towards another date. */
 export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
   refunds.some(refund => refund.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(
@@ -106,7 +115,7 @@ export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =
 
 /**
  * The tickets that were bought for a postponed performance's earlier date.
- * @param order as it is stored, with the starts at the time of the sale
+ * @param order the stored order, with the start times as they were at the sale
  */
 export const forOldDate = (order: Order, { eventId, start, postponement }: Event): TicketLine[] =>
   postponement
@@ -115,7 +124,10 @@ export const forOldDate = (order: Order, { eventId, start, postponement }: Event
       )
     : []
 
-/** Those of them that a cashier takes back without a PIN, which she does until the new date's doors open. A clash is taken back for as long as places are sold. */
+/**
+ * The old-date tickets that a cashier may refund without a PIN, which is allowed until the doors open on the new date. A
+ * double sale can be refunded until sales close.
+ */
 export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine[] {
   const isOpen = !event.cancellation && nowMs < Date.parse(event.doors ?? event.start)
   const isCardAsCash = order.payments.some(
@@ -127,6 +139,6 @@ export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine
   return isOpen ? forOldDate(order, event) : []
 }
 
-/** Whether the money went onto a gift card only to pay for another date. */
+/** Whether the refund was put on a gift card only to pay for another date. */
 export const paysOtherDate = ({ rebooked = [] }: Order, { method, operationId }: Refund): boolean =>
   method === 'gift' && rebooked.some(({ lostIn }) => lostIn === operationId)

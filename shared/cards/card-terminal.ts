@@ -5,19 +5,19 @@ import { networkAddress } from '../base/network-address'
 import { businessDay } from '../drawers/shift-mark'
 import { instant } from '../events/event'
 
-/** How a till reaches the card terminal that it drives. */
+/** How a till connects to its integrated card terminal. */
 export const cardTerminalSettings = z.looseObject({
   ...networkAddress.shape,
-  /** `other` is a protocol of a later release. */
+  /** `other` is a protocol from a later release. */
   protocol: z.enum(['zvt', 'other']),
   /** The terminal's password for tills. */
   password: z.string().regex(/^\d{6}$/),
-  /** The terminal's receipts come out of the till's printer, if it has one. */
+  /** Print the terminal's receipts on the till's printer, if it has one. */
   printsAtTill: z.boolean(),
 })
 export type CardTerminalSettings = z.infer<typeof cardTerminalSettings>
 
-/** What a card terminal is doing. `finding-out`: its answer was lost, and the till asks it what happened. */
+/** A card terminal's status. `finding-out`: its response was lost, and the till is querying the outcome. */
 export const cardStatus = z.enum([
   'connecting',
   'working',
@@ -32,7 +32,7 @@ export const cardStatus = z.enum([
 ])
 export type CardStatus = z.infer<typeof cardStatus>
 
-/** Why a card terminal has certainly moved no money. `lost`: it says so itself, after a broken connection. */
+/** Why a card transaction definitely did not go through. `lost`: the terminal confirmed this itself after a broken connection. */
 export const cardProblem = z.enum([
   'declined',
   'aborted',
@@ -49,7 +49,7 @@ export const cardProblem = z.enum([
 ])
 export type CardProblem = z.infer<typeof cardProblem>
 
-/** `code` is the terminal's own, for its provider's hotline. */
+/** `code` is the terminal's own error code, to quote to its provider's helpline. */
 export const notDone = z.looseObject({
   is: z.literal('not-done'),
   why: cardProblem,
@@ -57,18 +57,18 @@ export const notDone = z.looseObject({
 })
 export type NotDone = z.infer<typeof notDone>
 
-/** What a terminal has taken since its last end of day, less what it has given back. */
+/** A terminal's payments less refunds since its last end of day. */
 const dayTotals = z.looseObject({
   totalMinor: z.number().int(),
   brands: z.array(z.looseObject({ brand: z.string(), count: z.number().int(), totalMinor: amountMinor })),
 })
 export type DayTotals = z.infer<typeof dayTotals>
 
-/** How a task ended at a card terminal. After `unknown`, only the terminal's display or its receipt can tell. */
+/** The outcome of a task at a card terminal. After `unknown`, the only way to find out is the terminal's display or receipt. */
 export const cardOutcome = z.discriminatedUnion('is', [
   z.looseObject({
     is: z.literal('done'),
-    /** The terminal's id and its number of the receipt. */
+    /** The terminal's id and its receipt number. */
     reference: z.string().optional(),
     cardLastFour: z.string().optional(),
     /** For an end of day: the terminal's id, and its totals. */
@@ -80,19 +80,19 @@ export const cardOutcome = z.discriminatedUnion('is', [
 ])
 export type CardOutcome = z.infer<typeof cardOutcome>
 
-/** An end of day of a driven card terminal. It belongs to the business day of the last payment that it handed in. */
+/** An end of day on a driven card terminal. It belongs to the business day of the last payment that it submitted. */
 export const cardDay = z.looseObject({
   day: businessDay,
-  /** The till that drives it. */
+  /** The till that controls the card terminal. */
   terminalId: id,
   /** The card terminal's own id. */
   deviceId: z.string(),
   at: instant,
   by: nameId,
   currency,
-  /** What the till had it take since its end of day before, less what it had it give back. */
+  /** The payments less refunds that the till sent to the terminal since the previous end of day. */
   tillMinor: z.number().int(),
-  /** The terminal's own total, and of how many transactions, if it tells. */
+  /** The terminal's own total and transaction count, if it reports them. */
   totalMinor: z.number().int().optional(),
   count: z.number().int().optional(),
 })

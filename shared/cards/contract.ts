@@ -6,15 +6,15 @@ import { refusing } from '../contract/refusals'
 import { cardOutcome, cardStatus, cardTerminalSettings, notDone } from './card-terminal'
 import { refundByHand } from './refund-by-hand'
 
-/** Money that the books have given back, or that was charged for nothing, and that the card has not got yet. */
+/** Money owed to a card but not yet paid to it: a recorded refund, or a charge that resulted in no sale. */
 const owed = z.looseObject({
   taskId: z.string(),
   number: z.string(),
   amountMinor,
   currency,
-  /** Of the card that paid, if the till knows which one that is. */
+  /** Identifies the card that paid, if the till knows it. */
   cardLastFour: z.string().optional(),
-  /** How the last try ended. Absent before the first. */
+  /** The outcome of the last attempt. Absent before the first. */
   outcome: cardOutcome.optional(),
 })
 export type OwedToCard = z.infer<typeof owed>
@@ -22,14 +22,14 @@ export type OwedToCard = z.infer<typeof owed>
 const desk = z.looseObject({
   running: z.looseObject({ taskId: z.string(), status: cardStatus }).optional(),
   owed: z.array(owed),
-  /** What the terminal has given back in its last task. */
+  /** The refund that the terminal paid in its last task. */
   given: owed.optional(),
-  /** How many of the terminal's receipts the till's printer did not print. */
+  /** How many of the terminal's receipts failed to print on the till's printer. */
   unprinted: z.number(),
 })
 export type CardDesk = z.infer<typeof desk>
 
-/** `tillMinor` is the till's own sum of what it had this terminal take and give back in that day. */
+/** `tillMinor` is the till's own total of payments less refunds through this terminal for that day. */
 const closedDay = z.looseObject({ outcome: cardOutcome, currency, tillMinor: z.number().int() })
 export type ClosedCardDay = z.infer<typeof closedDay>
 
@@ -38,43 +38,43 @@ const task = z.strictObject({ taskId: z.string().max(300) })
 const nothing = z.strictObject({})
 
 /**
- * The card terminal that this till drives. It does one task at a time: a payment, money back, or the end of day. A
- * payment's task has its `paymentId`. A task that is done is never done again, however often a page asks.
+ * The card terminal that this till controls. It runs one task at a time: a payment, a refund or the end of day. A payment
+ * task is identified by its `paymentId`. Tasks are idempotent, so a completed task is never run again.
  */
 export const cardTerminalContract = {
-  /** What the terminal is doing, and what is left to do, live. */
+  /** A live feed of the terminal's current activity and outstanding work. */
   desk: reads('cashier').input(z.strictObject({ resume })).output(feedOf(desk, desk)),
 
   /**
-   * Charges the card that the order waits for. The page then records the outcome with `orders.settlePayment`. With
-   * `once`, a payment that was tried before only gets that try's outcome.
+   * Charges the order's pending card payment. The page then records the outcome with `orders.settlePayment`. With `once`,
+   * a payment that was already attempted just returns that attempt's outcome.
    */
   charge: reads('cashier')
     .input(z.strictObject({ orderId: id, paymentId: id, once: z.boolean().optional() }))
     .output(cardOutcome)
     .errors(refusing('NOT_FOUND', 'ORDER_IS', 'DISK_FAILED')),
-  /** How a task ended. Waits for it, or asks the terminal about it, but never begins it. */
+  /** A task's outcome. Waits for the task or queries the terminal, but never starts it. */
   outcome: reads('cashier').input(task).output(cardOutcome).errors(refusing('DISK_FAILED')),
-  /** Asks the terminal to stop. It may be too late, which the task's outcome then shows. */
+  /** Asks the terminal to abort. The task's outcome shows whether that came too late. */
   abort: reads('cashier').input(task).output(z.looseObject({})),
 
-  /** Has the terminal give back what is owed to a card. */
+  /** Pays the refund owed to a card through the terminal. */
   giveBack: reads('cashier').input(task).output(cardOutcome).errors(refusing('NOT_FOUND', 'DISK_FAILED')),
-  /** Notes that what was owed has reached the card without the till. */
+  /** Records that the refund was paid to the card manually, outside the till. */
   givenByHand: reads('cashier').input(task).output(z.looseObject({})).errors(refusing('DISK_FAILED')),
   /**
-   * The card refunds of this till's last steps before its start that nobody has confirmed. Only the first page that asks
-   * gets them, so that no two cashiers key them in.
+   * The unconfirmed card refunds from this till's last steps before it restarted. Only the first page to ask receives
+   * them, so that two cashiers cannot both key them in.
    */
   unconfirmed: reads('cashier')
     .input(nothing)
     .output(z.looseObject({ refunds: z.array(refundByHand) })),
-  /** Tries the receipts again that were not printed. */
+  /** Retries the receipts that failed to print. */
   printAgain: reads('cashier').input(nothing).output(z.looseObject({})),
 
   /**
-   * Has the terminal hand its payments to the bank and begin a new day. A repeated id gets the same totals. They are
-   * stored as soon as the cluster answers.
+   * Tells the terminal to submit its payments to the bank and start a new day. A retry with the same id returns the same
+   * totals. They are stored as soon as the cluster is reachable.
    */
   endOfDay: writes('cashier')
     .input(z.strictObject({ operationId: id }))
@@ -84,13 +84,13 @@ export const cardTerminalContract = {
   settings: reads('manager')
     .input(nothing)
     .output(z.looseObject({ terminal: cardTerminalSettings.optional() })),
-  /** Signs on to a terminal, saved or not, and moves no money. */
+  /** Tests the connection by signing on to a terminal, which need not be saved. Moves no money. */
   test: reads('manager')
     .input(z.strictObject({ terminal }))
     .output(
       z.discriminatedUnion('is', [z.looseObject({ is: z.literal('ready'), deviceId: z.string() }), notDone]),
     ),
-  /** Makes this till drive the terminal. `settings.setCardDevice` ends that. */
+  /** Puts the card terminal under this till's control. `settings.setCardDevice` undoes that. */
   set: writes('manager')
     .input(z.strictObject({ operationId: id, terminal }))
     .output(z.looseObject({}))

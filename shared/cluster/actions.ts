@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { named, number, text } from '../base/action-fields'
 
-/** With the fields of the task itself. */
+/** Also includes the task's own fields. */
 const task = z.looseObject({ task: text, since: text.optional(), outcome: text, pauseMs: number.optional() })
 
 export const clusterActions = {

@@ -27,7 +27,7 @@ export const finding = z.looseObject({
 })
 export type ClusterFinding = z.infer<typeof finding>
 
-/** 99th percentiles over five minutes. Absent if the node does not report them, or had nothing to time. */
+/** 99th percentiles over five minutes. Absent if the node does not report them, or had no samples. */
 const times = {
   fsyncMs: z.number().optional(),
   commitMs: z.number().optional(),
@@ -35,9 +35,9 @@ const times = {
 
 const clusterNode = z.looseObject({
   name: z.string(),
-  /** Absent for a member that this till has no address of. */
+  /** Absent if this till has no address for the member. */
   endpoint: z.string().optional(),
-  /** The node's host, as the other nodes reach it. */
+  /** The host at which the other nodes reach this node. */
   computer: z.string().optional(),
   memberId: z.string().optional(),
   /** When `answers` last changed. */
@@ -45,7 +45,7 @@ const clusterNode = z.looseObject({
   answers: z.boolean(),
   /** False for a learner, which does not count towards the quorum. */
   votes: z.boolean(),
-  /** The etcd client's error message, if the node does not answer. */
+  /** The etcd client's error message, if the node is unreachable. */
   problem: z.string().optional(),
   // The fields below are absent if the node is unreachable, or this till's etcd user may not read them.
   role: z.enum(['leader', 'follower', 'learner']).optional(),
@@ -59,7 +59,7 @@ const clusterNode = z.looseObject({
   dbSizeBytes: z.number().optional(),
   dbInUseBytes: z.number().optional(),
   quotaBytes: z.number().optional(),
-  /** As etcd calls them: `NOSPACE`, `CORRUPT`. */
+  /** The alarms, by their etcd names: `NOSPACE`, `CORRUPT`. */
   alarms: z.array(z.string()).optional(),
   /** Counted over the last fifteen minutes. */
   leaderChanges: z.number().optional(),
@@ -74,24 +74,24 @@ const nodeName = z.string().regex(/^[\w.-]{1,120}$/)
 
 /** The maintenance tasks that an admin can start. Only one runs at a time. */
 export const clusterTask = z.discriminatedUnion('task', [
-  /** Compacts the history, returns its space to each disk, and lets a full cluster accept writes again. */
+  /** Compacts the history, reclaims the space on each disk, and lets a full cluster accept writes again. */
   z.strictObject({ task: z.literal('make-room') }),
   z.strictObject({ task: z.literal('compact') }),
   /** One node after another, the leader last. */
   z.strictObject({ task: z.literal('defragment') }),
-  /** Ends alarms whose cause is gone. */
+  /** Clears alarms whose cause has been resolved. */
   z.strictObject({ task: z.literal('disarm') }),
   z.strictObject({ task: z.literal('move-leader'), node: nodeName }),
   // The tasks below are for nodes that this application runs.
-  /** Fails a node for some seconds, and measures how long no write is confirmed. */
+  /** Takes a node down for a few seconds, and measures how long writes are interrupted. */
   z.strictObject({ task: z.literal('drill'), node: nodeName }),
   z.strictObject({ task: z.literal('stop'), node: nodeName }),
   z.strictObject({ task: z.literal('start'), node: nodeName }),
   /** Replaces a node with an empty one, which copies all data from the others. */
   z.strictObject({ task: z.literal('replace'), node: nodeName }),
   z.strictObject({ task: z.literal('resize'), nodes: z.union([z.literal(1), z.literal(3), z.literal(5)]) }),
-  // These two are for nodes that somebody else runs, on other computers.
-  /** Waits until somebody starts the new node there, with the command given in the task's `step`. */
+  // These two tasks are for externally managed nodes on other computers.
+  /** Waits for an operator to start the new node with the command given in the task's `step`. */
   z.strictObject({
     task: z.literal('add-member'),
     /** Where the other nodes will reach it, such as `http://10.0.0.4:2380`. */
@@ -106,7 +106,7 @@ const taskState = z.looseObject({
   task: clusterTask,
   since: z.iso.datetime(),
   phase: z.enum(['running', 'done', 'failed']),
-  /** What is being done now, and with which node. */
+  /** The current step, and the node that it affects. */
   step: z
     .looseObject({
       is: z.enum([
@@ -124,7 +124,7 @@ const taskState = z.looseObject({
         'awaited',
       ]),
       node: z.string().optional(),
-      /** The command to run on the computer of the awaited node. */
+      /** The command to run on the new node's computer. */
       command: z.string().optional(),
       /** The version of etcd that the other nodes run: an older one cannot join them. */
       version: z.string().optional(),
@@ -132,7 +132,10 @@ const taskState = z.looseObject({
     .optional(),
   /** For a drill: the longest time without a confirmed write. */
   pauseMs: z.number().optional(),
-  /** After making room: by how much the largest node's file shrank, what it still holds, the smallest quota, and whether that rose. */
+  /**
+   * After reclaiming space: how much the largest node's file shrank, how much it still holds, the smallest quota, and
+   * whether that quota increased.
+   */
   room: z
     .looseObject({
       freedBytes: z.number(),
@@ -141,13 +144,13 @@ const taskState = z.looseObject({
       isRaised: z.boolean().optional(),
     })
     .optional(),
-  /** Why, if the task failed. */
+  /** The reason, if the task failed. */
   problem: message.optional(),
 })
 export type TaskState = z.infer<typeof taskState>
 export type TaskStep = NonNullable<TaskState['step']>
 
-/** An event of the cluster as this till saw it, or of the till itself. Events are kept across restarts. */
+/** A cluster event as observed by this till, or an event on the till itself. Events are kept across restarts. */
 export const clusterEvent = z.looseObject({
   id: z.number().int(),
   at: z.iso.datetime(),
@@ -171,14 +174,14 @@ export const clusterEvent = z.looseObject({
     'store-full',
     'store-has-room',
     'making-room',
-    /** A node is silent because room is being made on it. */
+    /** A node is unresponsive because its space is being reclaimed. */
     'node-pauses',
     'room-made',
-    /** Making room failed, or the till stopped meanwhile. */
+    /** Reclaiming space failed, or the till stopped before it finished. */
     'room-not-made',
     'new-limit',
     'errors-found',
-    // Where the venue's computers are the cluster. `node` is then a computer's name.
+    // These events occur when the venue's computers form the cluster. `node` is then a computer's name.
     'computer-joined',
     'now-main',
     'now-voter',
@@ -192,26 +195,27 @@ export const clusterEvent = z.looseObject({
   node: z.string().optional(),
   /** The till that ran the nodes, if closing it stopped selling. */
   closedTill: z.string().optional(),
-  /** The name of the person who took over, or restored a backup. */
+  /** The name of the user who performed the failover or restored a backup. */
   by: z.string().optional(),
-  /** If the event ends a condition, how long that lasted. For a start, how long the till was off. */
+  /** If the event ends a condition, how long the condition lasted. For a start, how long the till was off. */
   lastedMs: z.number().optional(),
   finding: finding.optional(),
-  /** The bytes of a new limit, or how many errors a check has found. */
+  /** The new limit in bytes, or the number of errors that a check found. */
   figure: z.number().optional(),
 })
 export type ClusterEvent = z.infer<typeof clusterEvent>
 
 const clusterHealth = z.looseObject({
-  /** When the nodes were last asked. */
+  /** When the nodes were last polled. */
   at: z.iso.datetime(),
   /** This till's last confirmed guarded write, the kind of write that a sale needs. */
   lastWrite: z.looseObject({ at: z.iso.datetime(), ms: z.number() }).optional(),
   /**
-   * How many more computers or nodes, whichever they are, may fail without stopping sales; -1: too many have failed.
+   * Fault tolerance: how many more computers or nodes can fail, in the worst case, without stopping sales. -1 means that
+   * too many have already failed.
    */
   mayFail: z.looseObject({ computers: z.number().int(), nodes: z.number().int() }),
-  /** The median and the 99th percentile of guarded writes in the last fifteen minutes. */
+  /** The median and 99th percentile latency of guarded writes in the last fifteen minutes. */
   confirmation: z.looseObject({ medianMs: z.number(), slowMs: z.number(), count: z.number() }).optional(),
   /**
    * The space left in the fullest node's quota, or on the disk if that is less, and the growth per day. The growth is
@@ -224,7 +228,7 @@ const clusterHealth = z.looseObject({
      */
     fileBytes: z.number().optional(),
     quotaBytes: z.number().optional(),
-    /** The disk is the limit, so making room in the cluster does not help. */
+    /** The disk is the limit, so reclaiming space in the cluster does not help. */
     endsWithDisk: z.boolean().optional(),
     growthPerDayBytes: z.number().optional(),
     /** How long the growth has been observed. */
@@ -241,23 +245,23 @@ const clusterHealth = z.looseObject({
       oldestAt: z.string().optional(),
     })
     .optional(),
-  /** When a backup was last written to a stick. */
+  /** When a backup was last written to a USB drive. */
   stickAt: z.string().optional(),
   /** The time of the next automatic backup, if this till takes them. */
   nextBackupAt: z.iso.datetime().optional(),
   /** This till's last backup failed, or its folder is gone. */
   backupsFail: z.boolean().optional(),
-  /** The latest check that this till knows of has found so many errors in the data. */
+  /** The number of data errors found by the latest check known to this till. */
   dataErrors: z
     .looseObject({ by: z.enum(['proof', 'backup']), at: z.string(), count: z.number() })
     .optional(),
   nodes: z.array(clusterNode),
-  /** The newest first. */
+  /** Newest first. */
   events: z.array(clusterEvent),
-  /** Sales that are under way, at all tills. */
+  /** The number of sales in progress across all tills. */
   openBaskets: z.number().int(),
   runBy,
-  /** This till's etcd user may run maintenance tasks. If etcd has users, only `root` may. */
+  /** Whether this till's etcd user may run maintenance tasks. If etcd authentication is enabled, only `root` may. */
   mayMaintain: z.boolean(),
   task: taskState.optional(),
 })
@@ -269,9 +273,9 @@ export type NodePoint = z.infer<typeof nodePoint>
 
 /** The etcd cluster that this till uses. */
 export const clusterContract = {
-  /** The cluster's health, now and at each change: every second while a page listens. */
+  /** The cluster's health, now and at each change. Updated every second while a page is subscribed. */
   health: reads('admin').output(eventIterator(clusterHealth)),
-  /** The last hour of each node, by its name, a point every ten seconds. */
+  /** The last hour of history by node name, with a point every ten seconds. */
   history: reads('admin').output(
     z.looseObject({ nodes: z.array(z.looseObject({ name: z.string(), points: z.array(nodePoint) })) }),
   ),
@@ -289,6 +293,6 @@ export const clusterContract = {
         'NODE_EXISTS',
       ),
     ),
-  /** Stops waiting for somebody to start a new node. No other task can be called off. */
+  /** Stops waiting for a new node to be started. No other task can be cancelled. */
   callOff: writes('admin').input(z.strictObject({})).output(z.looseObject({})),
 }

@@ -4,7 +4,7 @@ import { leftOpen } from '../backups/left-open'
 import { message } from '../base/message'
 import { reads } from '../contract/procedure'
 
-/** The topics of a proof. Several audit rules check each one. */
+/** The topics of an integrity check. Each is covered by several audit rules. */
 export const integrityCheckTopics = [
   'places',
   'orders',
@@ -21,7 +21,7 @@ export type IntegrityCheckTopic = z.infer<typeof topic>
 
 const violation = z.looseObject({
   topic,
-  /** What must hold, in one sentence. */
+  /** The invariant, in one sentence. */
   sentence: message,
   /** The most relevant key first. */
   keys: z.array(z.string()),
@@ -29,7 +29,7 @@ const violation = z.looseObject({
 })
 export type IntegrityCheckViolation = z.infer<typeof violation>
 
-/** The running terminals: those that match the cluster, those that differ, and those that did not answer. */
+/** The running terminals, grouped by whether they match the cluster, differ from it, or did not respond. */
 const comparedTerminals = z.looseObject({
   same: z.array(z.string()),
   differ: z.array(z.string()),
@@ -38,7 +38,7 @@ const comparedTerminals = z.looseObject({
 export type ComparedTerminals = z.infer<typeof comparedTerminals>
 
 export const integrityCheckResult = z.looseObject({
-  /** Everything below is true at this revision of the cluster, which was reached at this instant. */
+  /** The cluster revision that the results below apply to, and when it was reached. */
   revision: z.number().int(),
   at: z.iso.datetime(),
   seconds: z.number(),
@@ -54,34 +54,34 @@ export const integrityCheckResult = z.looseObject({
   }),
   /** The payments of all orders less their refunds, by currency, in minor units. */
   kept: z.record(z.string(), z.number()),
-  /** Absent if the store was full: asking the terminals is a write. */
+  /** Absent if the store was full, because querying the terminals requires a write. */
   terminals: comparedTerminals.optional(),
   /** The number of violations by topic; topics without any are omitted. */
   found: z.partialRecord(topic, z.number()),
   /** The first violations of each topic. */
   violations: z.array(violation),
   leftOpen: leftOpen.optional(),
-  /** The command `populate` runs or was stopped. */
+  /** The `populate` command is running or was interrupted. */
   isHalfFilled: z.boolean().optional(),
 })
 export type IntegrityCheckResult = z.infer<typeof integrityCheckResult>
 
 const integrityCheckState = z.looseObject({
-  /** How many keys the running proof has read. Once it has read all, it checks the rules. */
+  /** How many keys the running check has read. It evaluates the rules once it has read them all. */
   running: z.looseObject({ done: z.number(), total: z.number() }).optional(),
-  /** The last completed proof; it stays while the next one runs. */
+  /** The last completed check's result, which is kept while the next check runs. */
   result: integrityCheckResult.optional(),
-  /** Why the last proof did not complete. */
+  /** Why the last check did not complete. */
   failed: z.enum(['no-answer', 'ended']).optional(),
 })
 export type IntegrityCheckState = z.infer<typeof integrityCheckState>
 
-/** The proof that nothing was sold twice, lost, or miscounted: everything in the cluster, read at one revision. */
+/** The integrity check verifies that nothing was sold twice, lost or miscounted, by reading the whole cluster at one revision. */
 export const integrityCheckContract = {
-  /** The proof's state, now and at each change. */
+  /** The check's state, now and at each change. */
   state: reads('admin').output(eventIterator(integrityCheckState)),
-  /** Starts a proof, unless one is running. Selling goes on meanwhile. */
+  /** Starts a check, unless one is running. Sales continue while it runs. */
   begin: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
-  /** Cancels the running proof. */
+  /** Cancels the running check. */
   cancel: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
 }

@@ -14,7 +14,7 @@ const key = z.string().min(1).max(1_000)
 const revision = z.number().int().min(1).optional()
 const limit = z.number().int().min(1).max(10_000).default(1_000)
 
-/** A keyspace query, as `cli query` takes it. Keys omit the namespace. */
+/** A keyspace query, in the form that `cli query` accepts. Keys omit the namespace. */
 export const keyspaceQuery = z.union([
   z.strictObject({ get: key, revision }),
   z.strictObject({ prefix: key, limit, revision }),
@@ -28,7 +28,7 @@ const keyspaceRow = z.looseObject({
   modRevision: z.number(),
 })
 
-/** What only an admin sees. */
+/** Admin-only access to the keyspace. */
 export const keyspaceContract = {
   unreadable: reads('admin')
     .input(z.strictObject({ resume }))

@@ -1,4 +1,4 @@
-/** Counts the voting nodes. `needed` of them must answer for anything to be written. */
+/** Counts the voting nodes. `needed` of them must be reachable for any write to succeed. */
 export function quorumOf(nodes: readonly { votes: boolean; answers: boolean }[]) {
   const voters = nodes.filter(({ votes }) => votes)
   return {
@@ -8,5 +8,5 @@ export function quorumOf(nodes: readonly { votes: boolean; answers: boolean }[])
   }
 }
 
-/** How many of `voters` nodes must answer for anything to be written. */
+/** The quorum: how many of the `voters` must be reachable for any write to succeed. */
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { reads } from '../contract/procedure'
 
-/** The checks before the doors open, in display order. */
+/** The checks to run before the doors open, in display order. */
 export const readinessChecks = [
   'selling',
   'nodes',
@@ -27,11 +27,11 @@ export type ReadinessCheck = z.infer<typeof check>
 
 const finding = z.looseObject({
   about: check,
-  /** `mind`: the doors may open, but somebody should look into it; `unanswered`: the check timed out. */
+  /** `mind`: the doors may open, but the result needs attention; `unanswered`: the check timed out. */
   is: z.enum(['ready', 'mind', 'not-ready', 'unanswered']),
-  /** Depends on the check: milliseconds of a write or since a backup, free bytes, a used fraction, days, or a count. */
+  /** Depends on the check: write latency or backup age in milliseconds, free bytes, the fraction used, days, or a count. */
   figure: z.number().optional(),
-  /** The nodes, terminals, events or sales concerned. */
+  /** The affected nodes, terminals, events or sales. */
   names: z.array(z.string()).optional(),
   /** The `names` mean nothing to a manager, so the screen only counts them. */
   isNameless: z.boolean().optional(),
@@ -41,27 +41,27 @@ const finding = z.looseObject({
 export type ReadinessFinding = z.infer<typeof finding>
 
 const computer = z.looseObject({
-  /** The system says that it sets its clock from the network. */
+  /** Whether the operating system reports that its clock is synchronised over the network. */
   isClockSet: z.literal([true, false, 'unknown']),
   freeBytes: z.number(),
   hasRoom: z.boolean(),
-  /** A firewall that may be on, with the command that lets a till in, or the program to allow. */
+  /** A firewall that may be active, with the command that allows till connections or the program to allow. */
   firewall: z.union([
     z.enum(['open', 'unknown']),
     z.object({ name: z.string(), command: z.string() }),
     z.object({ name: z.string(), program: z.string() }),
   ]),
-  /** The system lets the till keep it from going to sleep. */
+  /** Whether the till can prevent the computer from sleeping. */
   canStayAwake: z.literal([true, 'unknown']),
 })
 export type ComputerReadiness = z.infer<typeof computer>
 
-/** "Ready to open the doors?" */
+/** The readiness check that is run before the doors open. */
 export const readinessContract = {
-  /** Runs all checks at once, within three seconds, even without a quorum. */
+  /** Runs all checks concurrently, within three seconds, even without a quorum. */
   look: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ at: z.iso.datetime(), findings: z.array(finding) })),
-  /** What this computer's own settings would stop. */
+  /** Checks this computer's own settings for anything that would get in the way. */
   computer: reads('manager').input(z.strictObject({})).output(computer),
 }

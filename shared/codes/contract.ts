@@ -17,9 +17,9 @@ const gift = z.looseObject({
   orderId: z.string().optional(),
   /** `unpaid` while that order is not paid, or `cancelled`. */
   state: z.string().optional(),
-  /** An import brought it, and `issuedMinor` is what was left on it then. */
+  /** The card was imported, and `issuedMinor` is its balance at the time. */
   isImported: z.boolean().optional(),
-  /** From then on it pays for nothing. */
+  /** When the card expires. */
   until: z.string().optional(),
 })
 export type GiftCard = z.infer<typeof gift>
@@ -51,7 +51,7 @@ export const voucherSettings = z.strictObject({
 })
 export type VoucherSettings = z.infer<typeof voucherSettings>
 
-/** `reading` is the text that was sent; `code` is how the venue spells it. */
+/** `reading` is the text that was sent; `code` is the code as the venue stores it. */
 const knownCode = z.looseObject({
   kind: z.enum(['ticket', 'gift', 'voucher']),
   reading: z.string(),
@@ -68,13 +68,13 @@ const partOfList = z.strictObject({
   limit: z.number().int().min(1).max(200).default(100),
 })
 
-/** Vouchers and gift cards, whose codes are typed or scanned at the till, and the list of articles. */
+/** Vouchers and gift cards, whose codes are typed or scanned at the till, and the merchandise list. */
 export const codesContract = {
   gift: reads('cashier')
     .input(z.strictObject({ code: nameId }))
     .output(gift)
     .errors(refusing('NOT_FOUND')),
-  /** A scanner's keys can be read in several ways. Answers with the first reading that the venue knows. */
+  /** A scan can have several possible readings. Returns the first one that matches a known code. */
   recognise: reads('cashier')
     .input(z.strictObject({ readings: z.array(z.string().max(400)).max(4) }))
     .output(z.looseObject({ known: knownCode.optional() })),
@@ -86,22 +86,22 @@ export const codesContract = {
     .input(partOfList)
     .output(z.looseObject({ gifts: z.array(gift), more: z.boolean() })),
 
-  /** What the venue owes on all its gift cards now, by currency. */
+  /** The total outstanding balance of the venue's gift cards, by currency. */
   giftsOwed: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ owedMinor: z.record(z.string(), z.number()) })),
 
-  /** Gives a gift card away, under a code that no card has. The page generates `operationId`, as for every step. */
+  /** Issues a complimentary gift card under an unused code. The page generates `operationId`, as for every step. */
   issueGift: writes('manager')
     .input(z.strictObject({ operationId: id, code: id, amountMinor, currency }))
     .output(gift)
     .errors(refusing('CODE_TAKEN')),
-  /** Takes what is left of its sum off a card that a manager issued. A sold card is refunded in its order. */
+  /** Cancels the remaining balance of a card that a manager issued. A sold card is refunded through its order instead. */
   cancelGift: writes('manager')
     .input(z.strictObject({ operationId: id, code: nameId }))
     .output(gift)
     .errors(refusing('NOT_FOUND', 'GIFT_IS_SOLD', 'EDITED_MEANWHILE')),
-  /** Adds an article to the list, or changes the one with its id. */
+  /** Adds a merchandise item, or updates the one with the same id. */
   setArticle: writes('manager')
     .input(z.strictObject({ operationId: id, article }))
     .output(z.looseObject({}))

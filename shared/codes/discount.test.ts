@@ -14,7 +14,7 @@ const voucher = (discount: Voucher['discount'], rest: Partial<Voucher> = {}): Vo
 })
 const tenth = { kind: 'percentage' as const, basisPoints: 1_000 }
 
-describe('what a voucher takes off', () => {
+describe('a voucher’s discount', () => {
   it.each<[what: string, voucher: Voucher, minor: number]>([
     ['a share, rounded half up once', voucher(tenth), 3_81],
     ['a share of the events it is for', voucher(tenth, { eventIds: ['film'] }), 80],

@@ -4,14 +4,14 @@ import { amountMinor } from '../base/money'
 import { instant } from '../events/event'
 import type { TicketLine } from '../orders/order'
 
-/** A voucher's discount: a percentage, a fixed amount, or a set price for each ticket. */
+/** A voucher's discount: a percentage, a fixed amount, or a set price per ticket. */
 export const discount = z.discriminatedUnion('kind', [
   z.looseObject({ kind: z.literal('percentage'), basisPoints: z.number().int().min(0).max(10_000) }),
   z.looseObject({ kind: z.literal('amount'), amountMinor }),
   z.looseObject({ kind: z.literal('set-price'), priceMinor: amountMinor }),
 ])
 
-/** A discount code with an optional limit on its uses, for the events it names or for all. */
+/** A discount code with an optional usage limit, valid for specific events or for all. */
 export const voucher = z.looseObject({
   name: z.string().max(80),
   discount,
@@ -37,8 +37,8 @@ export function whyNotUsable(
 }
 
 /**
- * A voucher's discount in minor units, at most the cost of the tickets that it applies to. A percentage is rounded half
- * up, once for all those tickets.
+ * A voucher's discount in minor units, capped at the cost of the eligible tickets. A percentage is rounded half up, once
+ * on their total.
  */
 export function discountMinor(
   voucher: Voucher,

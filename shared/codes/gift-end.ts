@@ -1,7 +1,7 @@
 export const hasEnded = ({ until }: { until?: string | undefined }, nowMs: number): boolean =>
   until !== undefined && Date.parse(until) <= nowMs
 
-/** Why a gift card pays for nothing any more, unless it is only used up. */
+/** Why a gift card is no longer valid. Undefined if it is valid or merely used up. */
 export const whyOver = (
   gift: { until?: string | undefined; state?: string | undefined; balanceMinor: number },
   nowMs: number,

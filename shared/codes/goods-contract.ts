@@ -3,7 +3,7 @@ import { id } from '../base/ids'
 import { currency, priceMinor } from '../base/money'
 import { goodsLimits } from './goods'
 
-/** What the counter sells beside tickets and gift cards, such as a programme. `tax` is included in its price. */
+/** A merchandise item, such as a programme. `tax` is included in its price. */
 export const article = z.strictObject({
   articleId: id,
   name: z.string().trim().min(1).max(80),
@@ -22,7 +22,7 @@ export const wantedArticle = z.strictObject({ kind: z.literal('article'), articl
 
 export const wantedDonation = z.strictObject({ kind: z.literal('donation'), priceMinor: priceMinor.min(1) })
 
-/** One piece, at the price that the customer was told. The page draws a gift card's code, unless it is pre-printed. */
+/** One item, at the price quoted to the customer. The page generates a gift card's code, unless it is pre-printed. */
 const wantedPiece = z.discriminatedUnion('kind', [
   wantedArticle,
   wantedDonation,
@@ -38,8 +38,8 @@ export type WantedPiece = z.infer<typeof wantedPiece>
 export const wantedGoods = z.array(wantedPiece).min(1).max(goodsLimits.pieces)
 
 /**
- * What a page needs to sell goods. `isRaised`: the venue is at the level of goods and deposits, or rises to it with the
- * first of them. Otherwise it takes neither. `takesDonations` says the same of donations.
+ * The data that a page needs to sell goods. `isRaised`: the venue's data format version supports goods and deposits, or
+ * is upgraded on their first use. Otherwise neither is accepted. `takesDonations` is the equivalent for donations.
  */
 export const goodsOnSale = z.looseObject({
   isRaised: z.boolean(),

@@ -3,35 +3,32 @@ import { goodsMinor, leftMinor, taxIn } from '../orders/order-rules'
 import { countsAsRevenue, stateOf } from '../orders/order-states'
 import { sum } from '../orders/worth'
 
-/** How many articles a venue lists, how many pieces one order has, and how many of them are gift cards. */
+/** The maximum number of merchandise items in a venue's list, of items in one order, and of gift cards among those. */
 export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
 
-/** The goods that no step has taken back; none for a released or voided order. */
+/** The goods that have not been returned; none for a released or voided order. */
 export const keptGoods = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   stateOf(order).keepsPlacesAs === 'none' ? [] : (order.goods ?? []).filter(line => !line.returnedIn)
 
-/** Those of them that somebody takes home. */
+/** The kept goods that are physically handed to the customer. */
 export const goodsToHandOut = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   keptGoods(order).filter(({ kind }) => kind !== 'donation')
 
-/** What an order gives to the house: its donations, and the refunds that its guest has left. */
+/** An order's total donation to the venue, including any refunds that the customer donated. */
 export const donatedMinor = (order: Pick<Order, 'status' | 'goods' | 'refunds'>): number =>
   goodsMinor(keptGoods(order).filter(({ kind }) => kind === 'donation')) + leftAsDonationMinor(order)
 
 export const leftAsDonationMinor = ({ refunds }: Pick<Order, 'refunds'>): number =>
   sum(refunds.map(refund => (refund.method === 'donation' ? refund.amountMinor : 0)))
 
-/** Whether an order has a gift card whose paper the till prints. */
+/** Whether an order has a gift card that the till prints. */
 export const hasPrintedGift = (order: Pick<Order, 'status' | 'goods'>): boolean =>
   keptGoods(order).some(({ kind, isPreprinted }) => kind === 'gift' && !isPreprinted)
 
-/** The most that can still go back for tickets: the money that is left, less the price of the goods that are kept. */
+/** The maximum that can still be refunded for tickets: the unrefunded money, less the price of the kept goods. */
 export const leftForTicketsMinor = (order: Order): number => leftMinor(order) - goodsMinor(keptGoods(order))
 
-/**
- * The order as far as its tickets go: without its goods, and without the money that went back for goods or as a
- * deposit. Its payments stay as they are.
- */
+/** The ticket part of an order, without its goods or any refunds of goods or deposits. Its payments are unchanged. */
 export function ticketPartOf(order: Order): Order {
   const { goods } = order
   if (!goods && !order.refunds.some(({ isDeposit }) => isDeposit)) return order
@@ -48,22 +45,22 @@ export function ticketPartOf(order: Order): Order {
   return { ...order, goods: undefined, totalMinor: order.totalMinor - goodsMinor(goods), refunds }
 }
 
-/** One piece of an order's goods that was sold or came back. The amounts are negative for one that came back. */
+/** The sale or return of one item of an order's goods. The amounts are negative for a return. */
 export interface GoodsFlow {
   kind: 'sale' | 'refund'
   line: GoodsLine
   quantity: 1 | -1
-  /** With tax. For an article it is revenue; for a gift card it is a debt of the venue. */
+  /** Includes tax. This is revenue for merchandise, and a liability for a gift card. */
   paidMinor: number
   taxMinor: number
   at: string
-  /** The step that took it back; undefined for the sale itself, as for tickets. */
+  /** The step that returned the item; undefined for the sale itself, as for tickets. */
   operationId?: string
 }
 
 /**
- * The goods that went into and out of a sold order, oldest first. Each flow carries the change that it makes to the
- * tax on all goods of its rate, so they add up to the receipt's tax.
+ * The sales and returns of goods in a sold order, oldest first. Each flow carries its change to the total tax on all
+ * goods at its rate, so the flows add up to the receipt's tax.
  */
 export function goodsFlowsOf(order: Order): GoodsFlow[] {
   const { goods, steps = [] } = order
@@ -88,7 +85,7 @@ export function goodsFlowsOf(order: Order): GoodsFlow[] {
   ]
 }
 
-/** Equal articles as one row of a bill. Each gift card has a row of its own. */
+/** Groups identical merchandise items into one row of a bill. Each gift card gets its own row. */
 export function goodsRows<Line extends Pick<GoodsLine, 'articleId' | 'code' | 'priceMinor' | 'returnedIn'>>(
   goods: readonly Line[],
 ): { line: Line; count: number; sumMinor: number }[] {
@@ -101,7 +98,7 @@ export function goodsRows<Line extends Pick<GoodsLine, 'articleId' | 'code' | 'p
   return [...rows.values()]
 }
 
-/** Whether the goods have a donation. */
+/** Whether the goods include a donation. */
 export const hasDonation = ({
   goods = [],
 }: {

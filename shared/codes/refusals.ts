@@ -18,9 +18,9 @@ export const codeRefusals = {
       reason: z.enum(['unknown', 'used-up', 'not-yet', 'ended', 'other-event']),
     }),
   },
-  /** A gift card that is to be refunded has paid for something. */
+  /** The gift card to be refunded has already been used. */
   GIFT_SPENT: { status: 409, data: z.looseObject({ code: z.string() }) },
-  /** A gift card that was paid for is not cancelled, but refunded. */
+  /** A gift card that was paid for must be refunded rather than cancelled. */
   GIFT_IS_SOLD: { status: 409, data: z.looseObject({ code: z.string() }) },
   /** Another gift card has this code. */
   CODE_TAKEN: { status: 409, data: z.looseObject({ code: z.string() }) },

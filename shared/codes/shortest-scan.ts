@@ -1,2 +1,2 @@
-/** The page takes fewer characters than this for typing, however fast they come. */
+/** Input shorter than this is treated as typing, however fast it arrives. */
 export const shortestScan = 4

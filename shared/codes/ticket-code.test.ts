@@ -22,7 +22,7 @@ const ticket: TicketCode = {
 const signed = (packed: Uint8Array) => textOf(Uint8Array.from([...packed, ...new Uint8Array(signatureBytes)]))
 
 describe('a ticket’s code', () => {
-  it('says what was put into it, whatever the ids are', () => {
+  it('decodes to its original content, whatever the ids are', () => {
     const anId = fc.oneof(fc.uuid(), fc.stringMatching(/^[A-Za-z0-9._-]{1,120}$/))
     const anyTicket = fc.record({
       eventId: anId,
@@ -42,14 +42,14 @@ describe('a ticket’s code', () => {
     )
   })
 
-  it('is short enough for a roll of paper and made of what a QR code packs tightly', () => {
+  it('is short enough for a paper roll, and uses only characters that a QR code encodes compactly', () => {
     const text = signed(packTicket(ticket))
     expect(text).toMatch(/^[A-Z2-7]+$/)
-    // Version 9 of a QR code with medium correction: 53 modules.
+    // A version 9 QR code with medium error correction: 53 modules.
     expect(text.length).toBeLessThanOrEqual(262)
   })
 
-  it('is read from a keyboard with capitals locked, and names its order and place', () => {
+  it('is read with Caps Lock on, and identifies its order and place', () => {
     const { orderId, eventId, areaId, slot } = ticket
     expect(scannedTicket(` ${signed(packTicket(ticket)).toLowerCase()}\n`)).toEqual({
       orderId,
@@ -59,18 +59,18 @@ describe('a ticket’s code', () => {
   })
 
   it.each(['', 'T03-000123', '4006381333931', 'AE', 'hello world', 'A'.repeat(500)])(
-    'is not what %j is',
+    'is not recognised in %j',
     text => expect(scannedTicket(text)).toBeUndefined(),
   )
 
-  it('is never mistaken for one with a byte more, a byte less, or in another version', () => {
+  it('is never confused with a code that has an extra byte, a missing byte or another version', () => {
     const bytes = [...packTicket(ticket), ...new Uint8Array(signatureBytes)]
     expect(readTicketCode(textOf(Uint8Array.from([...bytes, 0]))).outcome).toBe('not-a-ticket')
     expect(readTicketCode(textOf(Uint8Array.from(bytes.slice(0, -1)))).outcome).toBe('not-a-ticket')
     expect(readTicketCode(textOf(Uint8Array.from([3, ...bytes.slice(1)]))).outcome).toBe('other-version')
   })
 
-  it('has no room for an issue or a slot that cannot be', () => {
+  it('rejects an out-of-range issue or slot', () => {
     expect(() => packTicket({ ...ticket, issue: 0 })).toThrow(RangeError)
     expect(() => packTicket({ ...ticket, slot: 1_000_000 })).toThrow(RangeError)
   })

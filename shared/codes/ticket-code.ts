@@ -2,32 +2,32 @@ import { id } from '../base/ids'
 import type { Place } from '../orders/order'
 
 /**
- * The content of a ticket's code: the place, the order, the issue of the paper, and the terminal that signed it. A door
- * accepts only the highest issue of a place.
+ * The content of a ticket's code: the place, the order, the issue number, and the terminal that signed it. Only the
+ * highest issue for a place is accepted at the door.
  */
 export interface TicketCode {
   eventId: string
   areaId: string
   slot: number
   orderId: string
-  /** 1 for the first paper, one more with every reprint. */
+  /** 1 for the first print, incremented on every reprint. */
   issue: number
-  /** An instant, to the second: when the terminal signed it, by its own clock. */
+  /** When the terminal signed the code, by its own clock, to the second. */
   issuedAt: string
   terminalId: string
 }
 
-/** The first byte of every code, which names the format of the rest. */
+/** The first byte of every code, which identifies the format of the rest. */
 const formatVersion = 2
 const headBytes = 9
 /** An Ed25519 signature, RFC 8032. */
 export const signatureBytes = 64
 const uuidBytes = 16
 const uuid = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/
-/** RFC 4648: capitals and digits alone. A QR code packs them tightly, and a scanner types them on every keyboard. */
+/** RFC 4648 base 32: only capitals and digits. A QR code encodes them compactly, and a scanner can type them on any keyboard. */
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
-/** The bytes that are signed. @throws RangeError for an issue or a slot that a code has no room for. */
+/** The bytes that are signed. @throws RangeError if the issue or slot does not fit in a code. */
 export function packTicket(ticket: TicketCode): Uint8Array {
   const { eventId, areaId, slot, orderId, issue, issuedAt, terminalId } = ticket
   const seconds = Math.floor(Date.parse(issuedAt) / 1_000)
@@ -41,7 +41,7 @@ export function packTicket(ticket: TicketCode): Uint8Array {
   ])
 }
 
-/** Unpacks a ticket, or returns why it cannot. The remaining bytes are the signature. */
+/** Unpacks a ticket, or returns the reason for failure. The remaining bytes are the signature. */
 function unpackTicket(
   bytes: Uint8Array,
 ): { ticket: TicketCode; signature: Uint8Array } | 'not-a-ticket' | 'other-version' {
@@ -133,8 +133,8 @@ export function readTicketCode(text: string): ParsedTicketCode {
 }
 
 /**
- * The order and the place that a scanned text names, for opening that order; undefined if it is not a ticket's code.
- * Does not check that the ticket is genuine.
+ * The order and place in a scanned ticket code, for opening that order; undefined if the text is not a ticket code. Does
+ * not check that the ticket is genuine.
  */
 export function scannedTicket(text: string): { orderId: string; place: Place; issue: number } | undefined {
   const read = readTicketCode(text)
@@ -143,10 +143,10 @@ export function scannedTicket(text: string): { orderId: string; place: Place; is
   return { orderId, place: { eventId, areaId, slot }, issue }
 }
 
-/** Its end has the characters that a scanner with a wrong keyboard layout gets wrong. Older tills print only this. */
+/** Ends with the characters that a scanner garbles if its keyboard layout is wrong. Older tills print only this text. */
 const testWords = 'TESTTICKET-YZ-AQ-0123'
 
-/** The test ticket's code. It is as long as a real one, so that it is printed as finely. */
+/** The test ticket's code. It is as long as a real one, so that it prints at the same density. */
 export const testTicketCode = `${testWords}-`.padEnd(200, alphabet)
 
 export const isTestTicket = (text: string): boolean =>

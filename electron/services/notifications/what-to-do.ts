@@ -45,9 +45,9 @@ export function whatToDo(
     text.choices[otherDatesOf(sources, event).length > 0 ? 'withDate' : 'withoutDate']
 
   /** Each function returns the facts about one order, and advice on what to do. */
-  type Told = { facts: string[]; advice?: string | undefined }
+  type OrderUpdate = { facts: string[]; advice?: string | undefined }
 
-  function cancelled(order: Order, event: Event): Told {
+  function cancelled(order: Order, event: Event): OrderUpdate {
     // The cancellation has not been applied to this order yet.
     const kept = keptLines(order).filter(line => line.eventId === event.eventId)
     if (kept.length > 0 && order.status !== 'sold') return { facts: [text.unsettled(order.number)] }
@@ -92,7 +92,7 @@ export function whatToDo(
   }
 
   /** Merely correcting the start time does not entitle the customer to a refund. */
-  function rescheduled(order: Order, event: Event): Told {
+  function rescheduled(order: Order, event: Event): OrderUpdate {
     const lines = mayGiveUp(order, event, sources.clock.now())
     const amountMinor = lines.length > 0 ? calledOffMinor(order, lines) : 0
     const isReserved = order.status === 'reserved' && !order.invoice
@@ -105,7 +105,7 @@ export function whatToDo(
     }
   }
 
-  function refunded(order: Order, { refundIds, isDue, isDonated }: NewsOf<'refunded'>): Told {
+  function refunded(order: Order, { refundIds, isDue, isDonated }: NewsOf<'refunded'>): OrderUpdate {
     const refunds = order.refunds.filter(refund => refundIds.includes(refund.refundId))
     const hasReturned = order.status === 'void' || refunds.some(refund => refund.lines.length > 0)
     const donations = (order.goods ?? [])
@@ -130,7 +130,7 @@ export function whatToDo(
   }
 
   /** Staff may have printed the new tickets before this email is sent. */
-  function reseated(order: Order, { eventId }: NewsOf<'reseated'>): Told {
+  function reseated(order: Order, { eventId }: NewsOf<'reseated'>): OrderUpdate {
     const isReplaced = keptLines(order).some(line => {
       const { issue } = movesOf(order, line).at(-1) ?? {}
       return line.eventId === eventId && issue !== undefined && issue < (line.issue ?? 1)
@@ -139,7 +139,7 @@ export function whatToDo(
   }
 
   const event = state.inventories.get(String(told.eventId))?.event?.value
-  const all = orders.flatMap((order): Told | [] => {
+  const all = orders.flatMap((order): OrderUpdate | [] => {
     if (told.is === 'refunded') return refunded(order, told)
     if (told.is === 'cancelled' && event) {
       const { facts, advice } = cancelled(order, event)

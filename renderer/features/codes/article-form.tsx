@@ -20,7 +20,7 @@ import { type FormProblems, useForm } from '../../ui/use-form'
 const text = codesText.articles
 const { problems: say } = settingsText
 
-/** A new article begins with the tax of the venue's tickets. */
+/** A new merchandise item defaults to the venue's ticket tax. */
 function draftOf(edited: MerchandiseItem | undefined) {
   const { tax } = edited ?? useTerminal.getState().welcome?.charges ?? {}
   return {
@@ -33,7 +33,7 @@ function draftOf(edited: MerchandiseItem | undefined) {
 }
 type MerchandiseDraft = ReturnType<typeof draftOf>
 
-/** Adds an article, or changes or removes the `edited` one. */
+/** Adds a merchandise item, or changes or removes the `edited` one. */
 export function ArticleForm(props: { edited: MerchandiseItem | undefined; currency: string; onDone(): void }) {
   const { edited, currency, onDone } = props
   const [tries] = useState(createTryIds)
@@ -50,7 +50,7 @@ export function ArticleForm(props: { edited: MerchandiseItem | undefined; curren
     await tries.send(terminal.codes.removeArticle, { articleId: draft.articleId })
     onDone()
   })
-  // Receipts print the tax's name alone, so a name that says the old rate must not stay.
+  // Receipts print only the tax name, so replace it in case it mentions the old rate.
   const onRate = (rate: string) => set({ rate, taxName: rate.trim() && text.taxNamed(rate.trim()) })
 
   return (

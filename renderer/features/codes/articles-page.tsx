@@ -13,7 +13,7 @@ import { GoodsFormatNotice } from './goods-format-notice'
 
 const text = codesText.articles
 
-/** What the counter sells beside tickets, and a form that adds or changes one article. */
+/** Lists the merchandise sold at the counter, with a form to add or edit an item. */
 export function ArticlesPage() {
   const articles = useTerminal(state => state.welcome?.goods?.articles) ?? []
   const currency = useVenueCurrency()

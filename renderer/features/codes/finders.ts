@@ -4,9 +4,9 @@ import type { Finder } from '../../ui/finder'
 import { orderPath } from '../../ui/paths'
 import { formatMoney, refusalText } from '../../ui/text'
 
-/** The gift card with this whole code. It opens the order that sold it. */
+/** Finds a gift card by its full code. The result opens the order in which it was sold. */
 export const giftCard: Finder['find'] = async (text, signal) => {
-  // A code that is not found has cost a read of all codes, and most searches are names.
+  // Skip searches that look like names, as most do: looking up an unknown code reads every code.
   if (!/[\d-]/.test(text)) return []
   const gift = await terminal.codes.gift({ code: text }, { signal })
   const { code, balanceMinor, currency, orderId } = gift

@@ -11,7 +11,7 @@ import { useAction } from '../../ui/use-action'
 
 const text = codesText.gifts
 
-/** Takes a card back. One that was sold is refunded in its order; one that was issued here is cancelled, after a question. */
+/** Reverses a gift card. A sold card is refunded through its order; a card issued here is cancelled after confirmation. */
 export function GiftUndoing({ gift, onDone }: { gift: GiftCard; onDone(): unknown }) {
   const { code, orderId, state, balanceMinor } = gift
   const [tries] = useState(createTryIds)

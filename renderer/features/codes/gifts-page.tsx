@@ -28,7 +28,7 @@ const askGifts = async (part: { startsWith: string; after?: string; limit: numbe
 
 const askOwed = () => terminal.codes.giftsOwed({})
 
-/** The gift cards with what is left on them, and a form for one more. */
+/** Lists the gift cards and their balances, with a form to issue a new one. */
 export function GiftsPage() {
   const { list, state, startsWith, find, showMore, reload: reloadList } = useCodeList<GiftCard>(askGifts)
   const currency = useVenueCurrency()

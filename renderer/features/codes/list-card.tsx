@@ -6,7 +6,7 @@ import { TextField } from '../../ui/field'
 import { codesText } from '../../ui/text/later'
 import type { ActionState } from '../../ui/use-action'
 
-/** The frame of a list of codes: the search field, the list, and a button that shows more. */
+/** The layout for a list of codes: a search field, the list and a button to load more. */
 export function ListCard(props: {
   title: string
   startsWith: string

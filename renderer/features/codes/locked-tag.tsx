@@ -1,7 +1,7 @@
 import { useIsLocked } from '../../stores/missing'
 import { missingText } from '../../ui/text/later'
 
-/** Says under a code that a restore has locked it. */
+/** A tag shown under a code that was locked by a restore. */
 export function LockedTag({ kind, code }: { kind: 'gift' | 'voucher'; code: string }) {
   if (!useIsLocked(kind, code)) return null
   return (

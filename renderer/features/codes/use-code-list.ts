@@ -32,7 +32,7 @@ export function useCodeList<T extends { code: string }>(
     list,
     state,
     startsWith,
-    /** Cuts the search text to the length of the longest code. */
+    /** Truncates the search text to the maximum code length. */
     find(typed: string) {
       const begins = typed.slice(0, 120)
       setStartsWith(begins)

@@ -4,8 +4,8 @@ import { newVoucher, voucherDraftOf, voucherFrom, voucherProblems } from './vouc
 const zone = 'Europe/Dublin'
 const right = { ...newVoucher(), code: 'HALF', name: 'Half', figure: '12.5' }
 
-describe('the form of a voucher', () => {
-  it('says what was typed, in the venue’s zone, and gives the same form again', () => {
+describe('the voucher form', () => {
+  it('converts the input to a voucher in the venue’s time zone, and back again', () => {
     const draft = { ...right, from: '2026-07-01T10:00', maxUses: '20', eventIds: ['e1'], isForAll: false }
     expect(voucherProblems(draft, zone, 'EUR')).toEqual({})
     const voucher = voucherFrom(draft, zone, 'EUR')
@@ -29,18 +29,18 @@ describe('the form of a voucher', () => {
     ['maxUses', { maxUses: '0' }],
     ['until', { from: '2026-07-02T10:00', until: '2026-07-01T10:00' }],
     ['events', { isForAll: false }],
-  ])('finds what is wrong with %s: %j', (field, change) => {
+  ])('reports a problem with %s: %j', (field, change) => {
     expect(Object.keys(voucherProblems({ ...right, ...change }, zone, 'EUR'))).toEqual([field])
   })
 
-  it('refuses a new voucher that has ended already', () => {
+  it('rejects a new voucher that has already expired', () => {
     const draft = { ...right, until: '2026-07-01T10:00' }
     const madeAt = (instant: string) => voucherProblems(draft, zone, 'EUR', Date.parse(instant))
     expect(madeAt('2026-07-01T08:59:00Z')).toEqual({})
     expect(madeAt('2026-07-01T09:00:00Z')).toEqual({ until: 'This time is in the past.' })
   })
 
-  it('takes a set price of nothing: a free ticket', () => {
+  it('accepts a fixed price of zero for a free ticket', () => {
     const free = { ...right, kind: 'set-price' as const, figure: '0' }
     expect(voucherProblems(free, zone, 'EUR')).toEqual({})
     expect(voucherFrom(free, zone, 'EUR').discount).toEqual({ kind: 'set-price', priceMinor: 0 })

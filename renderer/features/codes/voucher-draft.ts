@@ -10,12 +10,12 @@ import { codesText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 import { typedBasisPoints } from '../../ui/typed-numbers'
 
-/** A voucher's form: every value as it is typed, times as a clock in the venue shows them. */
+/** The voucher form's values as typed, with times in the venue's time zone. */
 export interface VoucherDraft {
   code: string
   name: string
   kind: VoucherSettings['discount']['kind']
-  /** A share in per cent, or an amount. */
+  /** A percentage or an amount. */
   figure: string
   maxUses: string
   from: string
@@ -25,7 +25,10 @@ export interface VoucherDraft {
 }
 
 const problem = codesText.problems
-/** Groups of four letters in the suggested code. Two suffice: a voucher costs the venue a few tickets at most. */
+/**
+ * The number of four-letter groups in a suggested code. Two are enough, because a voucher costs the venue a few tickets
+ * at most.
+ */
 const groups = 2
 
 export const newVoucher = (): VoucherDraft => ({
@@ -61,8 +64,8 @@ export function voucherDraftOf(voucher: VoucherView, timeZone: string, currency:
 }
 
 /**
- * The draft's problems, by field name.
- * @param madeAtMs given for a new voucher, which must end later
+ * The draft's validation errors, by field name.
+ * @param madeAtMs the creation time of a new voucher, which must expire after it
  */
 export function voucherProblems(
   draft: VoucherDraft,
@@ -125,7 +128,7 @@ export function voucherFrom(draft: VoucherDraft, timeZone: string, currency: str
   }
 }
 
-/** `12.5` (per cent) as 1250; undefined unless it is a number from 0.01 to 100. */
+/** Parses a percentage into basis points (`12.5` becomes 1250). Returns undefined unless it is between 0.01 and 100. */
 function basisPointsOf(typed: string): number | undefined {
   return typedBasisPoints(typed) || undefined
 }

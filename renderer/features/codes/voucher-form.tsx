@@ -27,7 +27,7 @@ const kinds = (['percentage', 'amount', 'set-price'] as const).map(value => ({
 }))
 
 export interface VoucherFormProps {
-  /** The voucher to be changed; without one a new one is made. */
+  /** The voucher to edit, or undefined to create a new one. */
   changed: VoucherView | undefined
   currency: string
   onDone(): void
@@ -119,7 +119,7 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
   )
 }
 
-/** Chooses all events, or some upcoming ones. A chosen event stays chosen after it is over. */
+/** Selects all events or specific upcoming ones. A selected event stays selected after it ends. */
 function EventChoice({
   draft,
   problem,

@@ -47,7 +47,7 @@ export function VouchersPage() {
           )}
         </ListCard>
         <VoucherForm
-          // Resets the form when a voucher is chosen again after somebody else changed it.
+          // Resets the form when a voucher is reselected after another user has changed it.
           key={JSON.stringify(changed)}
           {...{ changed, currency }}
           onStale={() => void reload()}

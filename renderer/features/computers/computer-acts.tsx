@@ -13,7 +13,7 @@ import { type ComputerAction, actsFor, isNeeded } from './way'
 
 const text = computersText
 
-/** The details of the chosen computer, and its acts. Each says what it does before it is done. */
+/** The selected computer's details and actions. Each action explains its effect before it runs. */
 export function ComputerActs({ topology, computer }: { topology: Topology; computer: VenueComputer }) {
   const { id, name, address, version, problem, isThis } = computer
   const [, navigate] = useLocation()

@@ -10,7 +10,7 @@ import { hasThree, namesOf, saferSentence, waySentence } from './way'
 
 const text = computersText
 
-/** Which way the venue runs, the picture of its computers, and what an admin can do with each. */
+/** Shows the venue's cluster mode, a diagram of its computers and the admin actions for each. */
 export function ComputersCard({ topology }: { topology: Topology }) {
   const { computers, isShared, canSell, asksForVotes } = topology
   const [chosenId, setChosenId] = useState<string>()

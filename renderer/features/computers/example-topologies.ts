@@ -2,7 +2,7 @@ import type { Topology, VenueComputer } from '#shared/computers/topology'
 
 const names = ['Weighroom', 'Foyer', 'Studio', 'Bar', 'Kiosk']
 
-/** A venue that sells, with one computer for each entry. They are on, have a vote and reach each other unless told. */
+/** A working venue with one computer per entry. By default, the computers are online voting nodes that can reach each other. */
 export function topologyOf(
   way: Topology['way'],
   computers: Partial<VenueComputer>[],

@@ -26,7 +26,7 @@ const asking = topologyOf(
   { stop: { is: 'asking', names: ['Foyer'], since: recordedAt } },
 )
 
-/** Gives each computer with data one of the recorded nodes. */
+/** Assigns one of the recorded nodes to each computer that stores data. */
 function spreadNodes({ answers }: Recording, topology: Topology): void {
   const holders = topology.computers.filter(({ role }) => role !== 'till')
   const health = answers['cluster.health']

@@ -13,7 +13,7 @@ it.each([
   expect(holdersOf(topology).map(({ answers }) => answers)).toEqual(answering)
 })
 
-it('misses neither this computer, nor one that waits for an election', () => {
+it('does not report this computer, or one that is waiting for an election, as missing', () => {
   const topology = topologyOf('three', [
     { node: 'stopped', isThis: true },
     { node: 'waiting' },

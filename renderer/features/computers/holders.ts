@@ -1,18 +1,19 @@
 import type { Topology } from '#shared/computers/topology'
 
-/** A computer that should have the data now. */
+/** A computer that should currently hold a copy of the data. */
 export interface DataNode {
   id: string
   name: string
   isThis: boolean
   leader: boolean
-  /** It is on, and its node runs. */
+  /** The computer is on and its node is running. */
   answers: boolean
 }
 
 /**
- * The voters and the copy, where the computers are the cluster. The till's own list of nodes lacks the copy, and can be
- * seconds old. A computer in reserve counts only while a place is vacant, as the old main one does after a take-over.
+ * The voting nodes and the standby, when the venue's computers form the cluster. The till's own node list omits the
+ * standby and can be seconds out of date. A reserve computer, such as the old primary after a failover, is included only
+ * while there is a vacancy.
  */
 export function holdersOf(topology: Topology | undefined): DataNode[] {
   if (!topology?.isShared) return []
@@ -30,6 +31,6 @@ export function holdersOf(topology: Topology | undefined): DataNode[] {
   }))
 }
 
-/** The names of the other computers that somebody should look at. */
+/** The names of the other computers that need attention. */
 export const missingIn = (topology: Topology | undefined): string[] =>
   holdersOf(topology).flatMap(({ name, isThis, answers }) => (answers || isThis ? [] : name))

@@ -8,7 +8,7 @@ const text = computersText.votes
 
 const setVotes = async (votes: 1 | 3) => void (await terminal.computers.setVotes({ votes }))
 
-/** The question that chooses between one main computer and three votes. */
+/** Asks the admin to choose between a single primary and three voting nodes. */
 export function VotesQuestion({ onAnswered }: { onAnswered?(): void }) {
   const { state, busy, run } = useAction(setVotes)
   const answer = (votes: 1 | 3) => async () => (await run(votes)) && onAnswered?.()

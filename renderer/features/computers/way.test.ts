@@ -24,11 +24,11 @@ it.each([
     { ...topologyOf('three', [leader, off, off]), canSell: false },
     /^Sales require a quorum of two voting nodes that can reach each other/,
   ],
-])('says the way of venue %#, and its next step', (topology, words) => {
+])('describes the cluster mode and next step for venue %#', (topology, words) => {
   expect(`${waySentence(topology)} ${saferSentence(topology)}`).toMatch(words)
 })
 
-it('offers no drill that would stop selling, and no computer shuts itself out', () => {
+it('offers no drill that would stop sales, and never lets a computer revoke its own access', () => {
   const acts = (topology: Topology) =>
     topology.computers.map(computer => actsFor(topology, computer).join(' '))
   expect(acts(topologyOf('copy', [leader, copy, onlyTill]))).toEqual([
@@ -43,7 +43,7 @@ it('offers no drill that would stop selling, and no computer shuts itself out', 
   ])
 })
 
-it('draws the links to a silent computer as broken, whatever it last said', () => {
+it('draws the links to an unreachable computer as broken, regardless of its last report', () => {
   const { computers } = topologyOf('three', [follower, leader, off])
   expect(archesOver(computers).map(({ state }) => state)).toEqual(['feeds', 'down', 'down'])
 })
@@ -51,12 +51,12 @@ it('draws the links to a silent computer as broken, whatever it last said', () =
 it.each([
   [1, 'Switch on Foyer or Office. Only one is needed.'],
   [2, 'Switch on Foyer and Office. Sales will then start automatically.'],
-])('names the computers to switch on when %i of two must be', (needed, says) => {
+])('names the computers to switch on when %i of the two must be running', (needed, says) => {
   const stop = { is: 'switch-on' as const, names: ['Foyer', 'Office'], needed }
   expect(stopWords({ topology: topologyOf('three', []), stop }, 'UTC').says).toBe(says)
 })
 
-it('says how to get back to safety after a replacement and after a take-over', () => {
+it('explains how to restore redundancy after a replacement and after a failover', () => {
   expect(saferSentence(topologyOf('three', [leader, follower]))).toContain('Make primary')
   const tookOver = topologyOf('one', [leader, { role: 'till', isOn: false, name: 'Old' }], { isShared: true })
   expect(saferSentence(tookOver)).toBe('Switch on Old, or replace any computer that has failed.')

@@ -9,13 +9,13 @@ export const namesOf = (computers: readonly VenueComputer[]): string[] => comput
 export const votersOf = ({ computers }: Topology): VenueComputer[] =>
   computers.filter(({ role }) => role === 'voter')
 
-/** Whether the venue has enough computers to choose between one vote and three. */
+/** Whether the venue has enough computers to choose between one voting node and three. */
 export const hasThree = ({ computers }: Topology): boolean =>
   computers.filter(({ keepsData }) => keepsData).length >= 3
 
 export const isWorking = ({ node }: VenueComputer): boolean => node === 'leads' || node === 'follows'
 
-/** Which way the venue runs, and what may fail. */
+/** Describes the venue's cluster mode and the failures it can tolerate. */
 export function waySentence(topology: Topology): string {
   if (topology.way === 'three' && !topology.canSell) return text.way.stopped
   if (topology.way === 'three') return topology.mayFail > 0 ? text.way.three : text.way.short
@@ -24,9 +24,9 @@ export function waySentence(topology: Topology): string {
   return copy ? text.way[copy.isOn ? 'copy' : 'copyOff'](main, copy.name) : text.way.one(main)
 }
 
-/** The one next step that would make the venue safer. */
+/** The next step that would make the venue more resilient. */
 export function saferSentence(topology: Topology): string {
-  // The strip above every screen says what ends a stop.
+  // The outage banner already explains what to do.
   if (topology.stop) return ''
   const silent = topology.computers.filter(({ role, isOn }) => role !== 'till' && !isOn)
   const spare = topology.computers.find(({ role, keepsData, isOn }) => role === 'till' && keepsData && isOn)
@@ -34,20 +34,20 @@ export function saferSentence(topology: Topology): string {
   if (silent.length > 0) return text.safer.switchOn(namesOf(silent))
   if (topology.isChanging) return text.safer.changing
   if (lacksThirdVoter(topology.computers)) return text.safer.two
-  // After a take-over, the old main computer becomes the copy as soon as it is on.
+  // After a failover, the old primary becomes the standby as soon as it is switched on.
   const missing = missingIn(topology)
   if (topology.way === 'one') return missing.length > 0 ? text.safer.switchOn(missing) : text.safer.second
   if (!hasThree(topology)) return text.safer.third
   return topology.way === 'three' ? text.safer.fire : text.safer.votes
 }
 
-/** Whether selling stops without this computer. */
+/** Whether sales would stop without this computer. */
 export const isNeeded = (topology: Topology, computer: VenueComputer): boolean =>
   computer.role === 'voter' && isWorking(computer) && topology.mayFail === 0
 
 export type ComputerAction = keyof typeof text.acts
 
-/** What an admin can do with a computer now. Only shutting out a thief may stop the venue. */
+/** The admin actions currently available for a computer. Only revoking a stolen computer's access is allowed to stop sales. */
 export function actsFor(topology: Topology, computer: VenueComputer): ComputerAction[] {
   if (!topology.isShared || !topology.canSell || computer.isThroughFirst) return []
   const { role, keepsData, isOn, isThis } = computer

@@ -2,7 +2,7 @@ import type { Profile } from '#shared/customers/profile'
 import { dayAndYear } from '../../ui/dates'
 import { customersText } from '../../ui/text/later'
 
-/** The word for a stored name. A later release may have names that this one has no word for. */
+/** The label for a stored name. Falls back to the name itself, since a later release may add new ones. */
 export const wordFor = (words: Record<string, string>, name: string): string => words[name] ?? name
 
 /** When and how a customer answered. */

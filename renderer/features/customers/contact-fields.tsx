@@ -14,7 +14,10 @@ const languageOptions = [
   ...languages.map(value => ({ value, label: languageNames[value] })),
 ]
 
-/** @param stored values that are accepted as they are, although an import or another release wrote them differently */
+/**
+ * @param stored existing values, which are accepted as they are even if an import or another release formatted them
+ * differently
+ */
 export function contactProblems(draft: Contact, stored?: Contact): FormProblems {
   const sentences = { name: buyerText.nameMissing, email: buyerText.badEmail, phone: buyerText.badPhone }
   const isWrong = (field: keyof typeof sentences) =>
@@ -24,7 +27,7 @@ export function contactProblems(draft: Contact, stored?: Contact): FormProblems 
   )
 }
 
-/** Who a customer is, and how to reach them. */
+/** The fields for a customer's name and contact details. */
 export function ContactFields(props: {
   draft: Contact
   problems: FormProblems
@@ -33,7 +36,7 @@ export function ContactFields(props: {
   autoFocus?: boolean
 }) {
   const { draft, problems, onChange, emailHint, autoFocus = false } = props
-  // The name that was searched for is only an offer: typing replaces it.
+  // The name from the search is only a suggestion, so typing replaces it.
   const [offered] = useState(draft.name)
   const selectIfFirst = ({ target }: FocusEvent<HTMLInputElement>) =>
     autoFocus && target.value === offered && target.select()

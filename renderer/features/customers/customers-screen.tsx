@@ -10,7 +10,7 @@ import { RetentionPage } from './rights/retention-page'
 import { setSearched } from './searched'
 import { useIsManager } from './use-is-manager'
 
-/** The customers of the house: a list, and a page for each. */
+/** The venue's customers: a list, and a page for each customer. */
 export function CustomersScreen() {
   const isManager = useIsManager()
   useEffect(() => () => setSearched(''), [])

@@ -48,7 +48,7 @@ const columns: DataTableColumn<BuyerName>[] = [
   },
 ]
 
-/** All customers, or those that fit what is typed. Enter opens the first. */
+/** Lists all customers, or those that match the search. Enter opens the first result. */
 export function ListPage() {
   const [, navigate] = useLocation()
   const isManager = useIsManager()

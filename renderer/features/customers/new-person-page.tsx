@@ -18,10 +18,10 @@ import { ContactFields, contactProblems } from './contact-fields'
 import { useSearched } from './searched'
 import { SubPage } from './sub-page'
 
-/** Makes a customer, after showing who else it might be. It begins with the name that was searched for. */
+/** Creates a customer, after showing possible duplicates. The name is prefilled from the search. */
 export function NewPersonPage() {
   const [, navigate] = useLocation()
-  // Generated once, so that a retry after a lost answer creates no second customer.
+  // Generated once, so that a retry after a lost response does not create a duplicate customer.
   const [username] = useState(newId)
   const searched = useSearched()
   const blank = () => ({ name: searched, email: '', phone: '', language: '' })

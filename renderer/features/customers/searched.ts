@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 
-/** What is typed in the list's search. It stays while the screen is open, and a new customer begins with it. */
+/** The list's search text. It persists while the screen is open and prefills the form for a new customer. */
 export const useSearched = create<string>(() => '')
 
 export const setSearched = (typed: string) => useSearched.setState(typed, true)

@@ -7,15 +7,15 @@ import { usePageKeys } from '../../ui/use-page-keys'
 
 interface SubPageProps {
   title: string
-  /** Where Esc leads. */
+  /** The path that Esc navigates to. */
   backTo: string
-  /** Esc does not leave, because something would be lost. The button still does. */
+  /** Disables Esc to prevent data loss. The back button still works. */
   isHeld?: boolean
   actions?: ReactNode
   children: ReactNode
 }
 
-/** A page below the list. On paper it has only its children. */
+/** A subpage of the list. Only its children are printed. */
 export function SubPage({ title, backTo, isHeld = false, actions, children }: SubPageProps) {
   const [, navigate] = useLocation()
   const back = () => navigate(backTo)

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { ActionState } from '../../ui/use-action'
 
 /**
- * Asks the terminal when `ask` changes, and again on `reload`. Answers to earlier questions are dropped.
+ * Queries the terminal when `ask` changes, and again on `reload`. Stale responses are discarded.
  * @param ask must be stable between renders
  */
 export function useAnswer<Answer>(ask: () => Promise<Answer>) {

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 const storageName = 'ticketcd.demonstration-bar'
 const useChanges = create(() => 0)
 
-/** Whether this window has the demo's bar hidden, to show the screens as a real venue has them. */
+/** Whether the demo bar is hidden in this window, so that the screens look as they would in a real venue. */
 export const useIsBarHidden = (): boolean =>
   useChanges(() => sessionStorage.getItem(storageName) === 'hidden')
 

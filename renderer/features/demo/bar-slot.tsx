@@ -6,7 +6,7 @@ import { useIsBarHidden } from './bar-memory'
 
 const Bar = loadedLater('DemoBar', () => import('./demo-bar'), Nothing)
 
-/** Keeps the room for the demo's bar while that loads, so that no screen moves. A real venue has none. */
+/** Reserves space for the demo bar while it loads, to avoid a layout shift. A real venue has no bar. */
 export function BarSlot() {
   const user = useUser()
   const users = useTerminal(state => state.welcome?.demoUsers)

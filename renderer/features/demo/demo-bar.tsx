@@ -19,11 +19,11 @@ import { eventOfSale } from '../selling/events/event-of-sale'
 import { hideBar } from './bar-memory'
 import { SecondCashierSwitch } from './second-cashier-switch'
 
-/** After a mouse click, the next key goes to the screen. */
+/** Drops the focus after a mouse click, so that the next key press goes to the screen. */
 const dropFocus = ({ detail, target }: MouseEvent) =>
   detail > 0 && target instanceof Element && target.closest('button')?.blur()
 
-/** Stands above every screen of the demo: one click changes the role, and a switch lets a second cashier sell. */
+/** The bar above every demo screen. It has one-click role switching and a toggle for a simulated second cashier. */
 export function DemoBar({ user, users }: { user: SessionUser; users: readonly DemoUser[] }) {
   return (
     <section
@@ -51,11 +51,11 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
   const [name, setName] = useState('')
   const { state, run } = useAction(async ({ user: next, path }: Tour) => {
     setName(next.name)
-    // A sign-in empties the stores, so the destination is chosen before it.
+    // Signing in resets the stores, so choose the destination first.
     const inventory = useInventory.getState()
     if (location.startsWith('/counter') && inventory.status === 'shown') eventAtCounter = inventory.eventId
     const destination = path(inOrder(useEvents.getState()), eventOfSale() ?? eventAtCounter)
-    // One person plays all roles, so those without a language of their own get the one on the screen.
+    // One person plays all the roles, so users with no language preference get the current language.
     if (language !== computerLanguage()) chooseForComputer(language)
     if (next.username !== user.username) await signIn(next.username, next.password)
     navigate(destination)

@@ -9,11 +9,11 @@ import { useAction } from '../../ui/use-action'
 
 const text = demoText.end
 
-/** Asks before the demo makes way for a real venue. */
+/** Asks for confirmation before replacing the demo with a real venue. */
 export function EndDemoDialog() {
   const { state, busy, run } = useAction(async () => {
     await terminal.system.endDemo({})
-    // The page must forget the demo's basket and screen.
+    // Clear the demo's basket and current screen from the page.
     forgetAllButPageKey()
     location.hash = ''
     location.reload()

@@ -9,7 +9,7 @@ import { failureSentence } from '../../ui/text/failures'
 import { demoText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
-/** Switches the second cashier on and off, and says what she does. */
+/** Toggles the second cashier and shows their current activity. */
 export function SecondCashierSwitch() {
   const cashier = useSecondCashier()
   const eventInView = useInventory(inventory => (inventory.status === 'none' ? undefined : inventory.eventId))

@@ -1,6 +1,6 @@
 import type { DoorNotice, DoorEntries } from '#shared/door/contract'
 
-/** What the gallery shows of the door on other screens. */
+/** The door data that the gallery shows on other screens. */
 export const doorAnswers = {
   'door.notice': { isOffered: false, admitsSalesTo: [] } satisfies DoorNotice,
   'entries.of': {

@@ -39,5 +39,5 @@ const door: Feature = {
   ],
 }
 
-/** A training has no door. */
+/** The door is unavailable in training mode. */
 export const feature: Feature = trainingId ? {} : door

@@ -7,12 +7,12 @@ import { terminal } from '../../transport'
 
 export const doorPath = '/door'
 
-/** A usual start is over by then, and should neither offer the door nor wait for its list. */
+/** Long enough for a normal start-up, which should neither offer the door screen nor wait for its list. */
 const slowStartMs = 4_000
 
 export const useNotice = create<DoorNotice>(() => ({ isOffered: false, admitsSalesTo: [] }))
 
-/** What other screens show of this till's door. */
+/** The status of this till's door, as shown on other screens. */
 export function useFollowedNotice(): DoorNotice {
   const isUp = useTerminal(({ welcome }) => welcome !== undefined)
   useEffect(() => {

@@ -4,7 +4,7 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { doorPath, useNotice } from './notice'
 import { text } from './words'
 
-/** The way to the door while nobody is signed in. */
+/** A link to the door screen, shown while no user is signed in. */
 export function DoorOffer() {
   const [, navigate] = useLocation()
   return (
@@ -22,7 +22,7 @@ export function DoorOffer() {
   )
 }
 
-/** A cashier must know it: such a ticket is "already in" at every door. */
+/** Warns the cashier that tickets sold here are admitted on sale, so they scan as "already in" at every door. */
 export function AdmitsSalesStrip() {
   return (
     <aside

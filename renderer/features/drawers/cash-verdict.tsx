@@ -9,11 +9,11 @@ import { drawerPaperText, drawerText } from '../../ui/text/later'
 
 const text = drawerText.verdict
 
-/** A closed shift's difference may have been corrected since, so it is told in the past. */
+/** Uses the past tense for a closed shift, because its difference may have been corrected since. */
 const differenceText = (minor: number, currency: string, isClosed = false) =>
   (isClosed ? text.closed : text)[minor < 0 ? 'short' : 'over'](formatMoney(Math.abs(minor), currency))
 
-/** Names each card terminal whose total differs from what its till took by card. */
+/** Lists each card terminal whose total differs from its till's card takings. */
 export function CardsVerdict({ shift, isClosed }: { shift: Shift; isClosed?: boolean }) {
   const { cardMachines = [], cardsExpected = {}, cardsElsewhere } = shift.counts.at(-1) ?? {}
   return cardMachines.map(({ terminalId, amountMinor }) => {
@@ -34,7 +34,7 @@ export function CardsVerdict({ shift, isClosed }: { shift: Shift; isClosed?: boo
   })
 }
 
-/** Says whether the cash of one currency is right. With `causes`, also what may explain a difference. */
+/** Shows whether the cash in one currency balances. With `causes`, it also lists possible reasons for a difference. */
 export function CashVerdict(props: {
   shift: Shift
   section: ShiftReportSection

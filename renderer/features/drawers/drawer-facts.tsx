@@ -13,7 +13,7 @@ import { dayInWords, personName } from './words'
 
 const text = drawerText.facts
 
-/** What is known of a drawer without giving its cash away, and what is overdue. */
+/** Shows a drawer's details and anything overdue, without revealing how much cash it holds. */
 export function DrawerFacts({ venue, drawer }: { venue: DrawersState; drawer: Drawer }) {
   const { number, shift, rest } = drawer
   const timeZone = useTimeZone()
@@ -27,7 +27,7 @@ export function DrawerFacts({ venue, drawer }: { venue: DrawersState; drawer: Dr
         [words.day, dayInWords(shift.day)],
         ...(number === safe ? [] : [[words.cashier, personName(venue, shift.cashier)]]),
         [words.opened, dayAndTime(shift.openedAt, now, timeZone)],
-        // Only managers handle the safe, and everybody sees this page.
+        // Hide the safe's float, because only managers handle the safe but all users can see this page.
         ...(number === safe ? [] : [[words.float, inWords(shift.float)]]),
         ...(till ? [[words.till, till]] : []),
       ]

@@ -17,7 +17,7 @@ import { dayInWords, drawerName, personName } from './words'
 
 const weekMs = 7 * 86_400_000
 
-/** The trays, a new one, and the safe. The arrows go from one to the next. */
+/** Lists the trays, an entry for a new tray, and the safe. The arrow keys move between them. */
 export function DrawerList({ venue, user }: { venue: DrawersState; user: SessionUser }) {
   const [path, navigate] = useLocation()
   const fresh = newNumber(venue)
@@ -50,7 +50,7 @@ export function DrawerList({ venue, user }: { venue: DrawersState; user: Session
   )
 }
 
-/** The Z reports of the last week, the newest first. */
+/** The past week's Z reports, newest first. */
 function ClosedShifts({ venue, path }: { venue: DrawersState; path: string }) {
   const { today: until, drawers } = venue
   const from = new Date(Date.parse(until) - weekMs).toISOString().slice(0, 10)

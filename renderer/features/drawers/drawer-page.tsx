@@ -33,7 +33,10 @@ import { SpotCountForm } from './spot-count-form'
 import { useStart } from './started'
 import { drawerName } from './words'
 
-/** The key of each act, in the order of the buttons. The first that is allowed is the main one. Those that share a key exclude each other. */
+/**
+ * The shortcut for each action, in button order. The first permitted action is the primary one. Actions that share a
+ * shortcut are mutually exclusive.
+ */
 const keys: Record<DrawerAction, Chord> = {
   open: 'Alt+S',
   putIn: 'Alt+S',
@@ -47,13 +50,13 @@ const keys: Record<DrawerAction, Chord> = {
   takeOver: 'Alt+T',
 }
 
-/** What stands below the buttons. */
+/** The content shown below the buttons. */
 type DrawerPageView =
   | { is: 'open' | 'cashIn' | 'cashOut' | 'spot' | 'noSale' }
   | { is: 'moved'; moved: MovementSummary }
   | { is: 'x'; interim: Interim }
 
-/** One drawer: its shift, and all that can be done with it. */
+/** The page for one drawer, with its shift and available actions. */
 export function DrawerPage({
   venue,
   user,

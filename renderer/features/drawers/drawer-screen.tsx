@@ -17,7 +17,7 @@ type ShiftParams = Record<'day' | 'number' | 'drawer', string>
 const markIn = ({ day, number, drawer }: ShiftParams): ShiftMark | undefined =>
   shiftMark.safeParse({ day, number: Number(number), drawer: Number(drawer) }).data
 
-/** The venue's drawers at the left, and beside them one drawer, its count, or a closed shift. */
+/** Lists the venue's drawers on the left, and shows a drawer, its count or a closed shift on the right. */
 export function DrawerScreen() {
   const venue = useDrawers()
   const user = useUser()
@@ -57,7 +57,7 @@ export function DrawerScreen() {
   )
 }
 
-/** A count ends in its Z report, whoever closes the shift: this window, another till, or the provisional count. */
+/** Shows the count, then its Z report once the shift is closed, whether by this window, another till or a provisional count. */
 function CountOrClosed({ venue, mark }: { venue: DrawersState; mark: ShiftMark }) {
   const { shift } = drawerAt(venue, mark.drawer)
   if (shift?.number !== mark.number) return <Redirect to={closedShiftPath(mark)} replace />

@@ -13,7 +13,7 @@ const tones: Record<DrawerStatus, Tone> = {
   closed: 'neutral',
 }
 
-/** A drawer's state, or the till that it sells in. */
+/** Shows a drawer's status, or the till that is using it. */
 export function DrawerStatusTag({ drawer, venue }: { drawer: Drawer; venue: DrawersState }) {
   const status = statusOf(drawer, venue)
   const till = status === 'open' ? tillOf(drawer.shift) : undefined

@@ -12,7 +12,7 @@ import { useDraft } from '../settings/parts/use-draft'
 
 const text = drawerText.rules
 
-/** Sets how the venue handles its cash. */
+/** The venue's cash handling settings. */
 export function DrawersCard() {
   const drawers = useDrawers()
   return drawers && <RulesCard now={drawers.rules} currency={drawers.currency} />
@@ -35,7 +35,7 @@ function RulesCard({ now, currency }: { now: DrawerRules; currency: string }) {
     witnessFrom,
     cashOutUpTo,
   })
-  // A rule that was never set stays so until it is changed, since older tills do not know it.
+  // An unset rule stays unset until the user changes it, because older tills do not support it.
   const rulesOf = ({
     witnessFrom: typed,
     cashOutUpTo: upTo,

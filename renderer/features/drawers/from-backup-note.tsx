@@ -2,7 +2,7 @@ import type { Shift } from '#shared/drawers/shift'
 import { Callout } from '../../ui/banner'
 import { drawerPaperText, leftOpenText } from '../../ui/text/later'
 
-/** Says why the figures of a shift from a restored backup may not match its drawer. */
+/** Explains why the figures of a shift restored from a backup may not match its drawer. */
 export function FromBackupNote({ shift: { restoredWithout } }: { shift: Shift }) {
   if (!restoredWithout) return null
   const [title, ...more] = drawerPaperText.remarks.fromBackup(restoredWithout)

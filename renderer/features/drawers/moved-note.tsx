@@ -10,7 +10,7 @@ export type MovementSummary = Pick<Movement, 'day' | 'number' | 'amountMinor' | 
   kind: MadeKind
 }
 
-/** Says that a movement is recorded, and offers its slip. */
+/** Confirms that a cash movement was recorded, and offers to print its slip. */
 export function MovedNote(props: { moved: MovementSummary; onReversed?(): void; children?: ReactNode }) {
   const { moved, onReversed, children } = props
   const { day, number, kind, amountMinor, currency } = moved
@@ -26,7 +26,7 @@ export function MovedNote(props: { moved: MovementSummary; onReversed?(): void; 
         {formatMoney(amountMinor, currency)}
       </Callout>
       {reversed === number ? (
-        // Its slip would say that the cash has moved.
+        // No slip here, because it would wrongly state that the cash had moved.
         <div className="flex">{children}</div>
       ) : (
         <PaperButtons paper={{ is: 'slip', day, number }}>

@@ -47,15 +47,15 @@ interface MovementProps {
   kinds: readonly MadeKind[]
   /** The closed shift that the movement corrects. */
   corrects?: ShiftMark
-  /** Default: that of the drawer's shift. */
+  /** Defaults to the currency of the drawer's shift. */
   currency?: string
-  /** The question that an unlikely movement gets before it is recorded. */
+  /** Returns a confirmation prompt to show before an unusual movement is recorded. */
   warningOf?(kind: MadeKind, amountMinor: number): string | false
   onLeave(): void
   onDone(moved: MovementSummary): void
 }
 
-/** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
+/** Records cash paid into or out of a drawer without a sale. The arrow keys select the type of movement. */
 export function MovementForm(props: MovementProps) {
   useHelpTopic('counter/cash-drawer#move-cash-in-or-out')
   const { title = text.title, venue, drawer, kinds, corrects, warningOf, onLeave, onDone } = props
@@ -77,7 +77,7 @@ export function MovementForm(props: MovementProps) {
     pin: by.pin,
     username: by.username || (witnesses[0]?.username ?? (mayBeAlone(amount) ? nobody : '')),
   })
-  /** Who stands behind the movement: a supervisor, the cashier alone, or nobody in particular. */
+  /** Who authorises the movement: a supervisor, the cashier alone, or no one if it needs no authorisation. */
   const backingOf = (typed: { kind: MadeKind; amount: string; witness: MovementWitness }) => {
     if (!needsWitness(typed.amount) && !needsApproval(typed)) return {}
     const witness = witnessOf(typed)
@@ -85,7 +85,7 @@ export function MovementForm(props: MovementProps) {
   }
 
   const [tries] = useState(createTryIds)
-  /** The kind and the amount that the user has confirmed, although they are unlikely. */
+  /** The unusual type and amount that the user has already confirmed. */
   const sureOf = useRef('')
   const { draft, field, set, problems, submit, action } = useForm({
     blank: () => ({
@@ -153,7 +153,7 @@ export function MovementForm(props: MovementProps) {
   function onArrow(event: KeyboardEvent) {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (!by) return
-    // The arrow would also move the caret, and the next digit would land before the others.
+    // Otherwise the arrow key would also move the caret, and the next digit would be inserted at the start.
     event.preventDefault()
     set({ kind: kinds[kinds.indexOf(draft.kind) + by] ?? draft.kind })
   }

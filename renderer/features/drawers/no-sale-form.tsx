@@ -14,7 +14,7 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 
 const text = drawerText.noSale
 
-/** Opens the drawer without a sale. The form stays if the drawer did. */
+/** Opens the drawer without a sale. The form stays visible if the drawer fails to open. */
 export function NoSaleForm({ onLeave }: { onLeave(): void }) {
   const [reason, setReason] = useState<string>(text.usualReason)
   const [isShut, setShut] = useState(false)

@@ -29,17 +29,20 @@ interface OpeningProps {
   venue: DrawersState
   /** The trays to choose from. The first is suggested. */
   trays: readonly [Drawer, ...Drawer[]]
-  /** If a sale or a step waits for the shift: why the till asks, and the words of the button. */
+  /** Set when a sale or order step needs a shift first: the explanation and the button label. */
   waiting?: { why: string; confirm: string } | undefined
   onLeave(): void
   onDone(): void
 }
 
-/** Puts a tray into this till: a paused one as it is, any other with its float. The arrows choose another tray. */
+/**
+ * Puts a tray into this till. A paused tray resumes unchanged; any other starts with its float. The arrow keys select a
+ * different tray.
+ */
 export function OpeningForm(props: OpeningProps) {
   useHelpTopic('counter/cash-drawer#start-a-shift')
   const form = <TrayForm {...props} />
-  // A paused shift has its number.
+  // A paused shift already has a number.
   if (props.trays[0].shift) return form
   return (
     <PaperNumbersFirst takesFocus onLeave={props.onLeave}>
@@ -51,7 +54,7 @@ export function OpeningForm(props: OpeningProps) {
 function TrayForm({ venue, trays, waiting, onLeave, onDone }: OpeningProps) {
   const { currency } = venue
   const [number, setNumber] = useState(trays[0].number)
-  // If another till takes the chosen tray meanwhile, the suggested one takes its place.
+  // Fall back to the suggested tray if another till has taken the selected one.
   const tray = trays.find(tray => tray.number === number) ?? trays[0]
   const [typed, setTyped] = useState<string>()
   const usualMinor = usualFloatMinor(venue, tray)

@@ -31,7 +31,10 @@ interface DocumentNumbersProps {
   onLeave?(): void
 }
 
-/** After a restore without one of the tills, asks for the last numbers on paper in place of a form that takes a number. */
+/**
+ * After a restore in which a till's data was missing, asks for the last printed numbers before showing a form that would
+ * allocate a new one.
+ */
 export function PaperNumbersFirst({ children, ...props }: DocumentNumbersProps & { children?: ReactNode }) {
   const tills = useDrawers(venue => venue?.asksPaperOf)
   return tills ? <PaperNumbersForm tills={tills} {...props} /> : children
@@ -46,7 +49,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: DocumentNumbers
   const isAwaiting = useMissing(missing => missing.tills.length > 0)
   const [typed, setTyped] = useState<DocumentNumberInputs>({})
   const read = (name: DocumentSeries) => typedNumber(terminalId, name, typed[name] ?? '')
-  // Only these are sent, because another window of this till may sell meanwhile.
+  // Send only the changed numbers, because another window of this till may be selling concurrently.
   const changed = paperSeries.options.filter(name => name in typed && read(name) !== known?.[name])
   const numbers = Object.fromEntries(changed.map(name => [name, read(name)]))
   const named = changed.map(name => `${text.series[name]} ${numbers[name]}`)
@@ -113,7 +116,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: DocumentNumbers
       <div data-doubt className="contents">
         <ConfirmPrompt answers={text.answers} />
       </div>
-      {/* The basket has no room for the last question beside these. */}
+      {/* Hide these buttons during the final confirmation, since the basket has no room for both. */}
       <div className="flex justify-end gap-1.5 group-has-[[data-doubt]>*]:hidden">
         {onLeave && (
           <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={onLeave}>

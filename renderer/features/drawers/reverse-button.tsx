@@ -16,12 +16,12 @@ const text = drawerText.movement
 interface ReverseProps {
   movement: Pick<Movement, 'day' | 'number' | 'witness'> & { kind: MadeKind }
   hasKey?: boolean
-  /** The question to ask first, if there is one. The page shows it with `Doubt`. */
+  /** Returns a confirmation question, if one is needed. The page shows it with `ConfirmPrompt`. */
   warningOf?(): Promise<string | undefined>
   onDone?(): void
 }
 
-/** Takes a wrong movement back, in one step. Whoever may not is told who can. */
+/** Reverses an incorrect movement in one step. Users without permission are told who can do it. */
 export function ReverseButton({ movement, hasKey = false, warningOf, onDone }: ReverseProps) {
   const { day, number } = movement
   const isAllowed = mayCall(roleToReverse(movement), useUser()?.role)

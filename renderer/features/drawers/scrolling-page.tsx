@@ -1,6 +1,6 @@
 import { Page, type PageProps } from '../../ui/page'
 
-/** A page whose panels stand one below the other, and scroll under its title. */
+/** A page with stacked panels that scroll under its title. */
 export function ScrollingPage({ children, ...page }: PageProps) {
   return (
     <Page {...page}>

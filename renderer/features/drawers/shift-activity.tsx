@@ -22,7 +22,7 @@ const readEveryMs = 5_000
 const signed = (minor: number, currency: string, plus = '') =>
   `${minor < 0 ? '−' : plus}${formatMoney(Math.abs(minor), currency)}`
 
-/** A shift's last sales and its movements. The cash that it holds stays unsaid until it is counted. */
+/** A shift's recent sales and its movements. The cash total stays hidden until the shift is counted. */
 export function ShiftActivity({
   shift,
   moved,

@@ -15,7 +15,7 @@ import { drawerText as text } from '../../ui/text/later'
 import { useForm } from '../../ui/use-form'
 import { useOwnKeys } from '../../ui/use-own-keys'
 
-/** Compares the cash in a drawer with its books, and lets the shift go on. */
+/** Compares the cash in a drawer with the expected amount, without ending the shift. */
 export function SpotCountForm({ shift, onLeave }: { shift: Shift; onLeave(): void }) {
   const { currency } = shift
   const [tries] = useState(createTryIds)

@@ -4,7 +4,7 @@ const shownMs = 12_000
 
 type ShiftStartResult = { is: 'started'; says: string } | { is: 'left' }
 
-/** How the form that starts a shift has ended, for a few seconds. */
+/** Holds the outcome of the start-shift form for a few seconds. */
 export const useStart = create<{ start?: ShiftStartResult | undefined }>(() => ({}))
 
 export function tellStart(start: ShiftStartResult): void {

@@ -1,10 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import type { ActionState } from '../../ui/use-action'
 
-/**
- * Asks the terminal when the component mounts, and again whenever `about` changes. The last answer stays until the
- * next one is there.
- */
+/** Queries the terminal on mount and whenever `about` changes. The previous result is kept until the new one arrives. */
 export function useAnswer<Answer>(ask: () => Promise<Answer>, about: string) {
   const [answer, setAnswer] = useState<Answer>()
   const [state, setState] = useState<ActionState>({ status: 'busy' })

@@ -6,13 +6,13 @@ import { drawerPaperText, paperNumbersText } from '../../ui/text/later'
 
 export const drawerName = drawerPaperText.drawerNamed
 
-/** A business day such as `2026-11-20`, in words. */
+/** Formats a business day such as `2026-11-20` for display. */
 export const dayInWords = (day: string): string => format.date(day, 'UTC', { dateStyle: 'medium' })
 
 export const personName = ({ people }: DrawersState, username: string): string =>
   (Object.hasOwn(people, username) && people[username]) || username
 
-/** The screen shows a paper of the drawer in the user's language. */
+/** On screen, drawer documents use the user's language. */
 export const paperWords = ({ people }: DrawersState): DocumentTexts => ({
   drawerPaperText,
   paperNumbersText,

@@ -23,12 +23,12 @@ export interface AreaFieldsProps {
   aboutPlan: ReactNode
   choices: EventChoices
   problems: EventProblems
-  /** The number of claimed places in each area. An area that has any cannot be removed. */
+  /** The number of claimed places in each area. An area with claims cannot be removed. */
   claimed: ReadonlyMap<string, number>
   onAreas(areas: AreaDraft[]): void
 }
 
-/** What places the event has: its hall's plan or the sections that are open, and its standing areas. */
+/** The event's places: its seating plan or open sections, and its standing areas. */
 export function AreaFields(props: AreaFieldsProps) {
   const { areas, aboutPlan, choices, problems, claimed, onAreas } = props
   const plan = planIn(choices, props.plan)

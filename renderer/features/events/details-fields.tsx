@@ -34,9 +34,9 @@ export interface DetailsFieldsProps {
   details: Details
   choices: EventChoices
   problems: EventProblems
-  /** Places are claimed, so the currency cannot change. */
+  /** True if any places are claimed, which locks the currency. */
   currencyFixed: boolean
-  /** The event is on a hall's plan, which says where it is. */
+  /** The event uses a seating plan, which determines its location. */
   hasPlan: boolean
   /** Shown beside the name. */
   hall?: ReactNode
@@ -67,7 +67,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
     <DateTimeField
       {...field(name)}
       timeZone={timeZone}
-      // The opening of a sale has nothing to do with the start's day or time.
+      // The on-sale time is independent of the event's start date and time.
       {...(name !== 'salesFrom' &&
         (near
           ? { near, placeTime: (read, typed) => besideStart(name, near, read, typed) }

@@ -6,12 +6,12 @@ import type { EventChoices } from '#shared/events/make-events'
 import { amountText, commonText } from '../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
 
-/** An area in an event's form. A seated area takes the rest from its section. */
+/** An area in the event form. A seated area gets its other properties from its section. */
 export interface AreaDraft {
   areaId: string
   kind: 'general-admission' | 'seated'
   name: string
-  /** As it is typed. */
+  /** The raw input. */
   capacity: string
 }
 
@@ -25,24 +25,24 @@ export interface TicketDraft {
   sells: SellsDraft | undefined
   /** The typed prices by price type. A price type that is left empty is not offered. */
   prices: Record<string, string>
-  /** How many an order may have, as it is typed; empty: any number. */
+  /** The limit per order, as typed. Empty means unlimited. */
   limit: string
 }
 
-/** An event's form: every value as it is typed, times as a clock in the venue shows them. */
+/** The event form's values as typed, with times in the venue's time zone. */
 export interface EventDraft {
   details: Record<EventField, string>
   plan?: PlanVersionId | undefined
-  /** Without the sections of the plan: an event has them all. */
+  /** Excludes the plan's sections, since an event always has all of them. */
   areas: AreaDraft[]
   /** The price types that the tickets may use. */
   columns: PriceKind[]
   tickets: TicketDraft[]
-  /** The tickets of the halls that were chosen before, the latest first. Their prices come back with their hall. */
+  /** The tickets for previously selected halls, latest first. Reselecting a hall restores its prices. */
   formerTickets?: TicketDraft[]
 }
 
-/** How many price types the form of a new event begins with. */
+/** The initial number of price types in a new event's form. */
 const columnsAtFirst = 3
 
 /** The initial draft of a new event: a standing area with one ticket. */
@@ -103,7 +103,7 @@ export function draftOf({ event, areas, ticketTypes }: Inventory, timeZone: stri
   }
 }
 
-/** A copy of the draft for another event, without its start. Its price types get the names that they have today. */
+/** Copies the draft for another event, without the start time. Price types get their current names. */
 export function copyOf(draft: EventDraft, { priceTypes }: EventChoices): EventDraft {
   const nameOf = ({ priceType, name }: PriceKind) =>
     priceTypes.find(one => one.priceType === priceType)?.name ?? name
@@ -135,7 +135,7 @@ export function saysTheSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** The start of each day of an event with an end, for its passes: at most two months. Empty for a one-day event. */
+/** For an event with an end time, the start of each day (up to two months), for use in passes. Empty for a one-day event. */
 export function daysOf(
   { start, end }: Pick<EventDraft['details'], 'start' | 'end'>,
   timeZone: string,

@@ -76,7 +76,7 @@ const edited = (change: (draft: EventDraft) => void): EventDraft => {
 const standing = { start: seen.details.start, claimed: new Map([['pit', 120]]) }
 const problemsOf = (draft: EventDraft) => draftProblems(draft, { nowMs, timeZone, standing })
 
-/** The names of the procedures that `work` calls, with what it sends. */
+/** Returns the procedures that `work` calls, with their inputs. */
 async function callsOf(work: (events: TerminalClient['events']) => Promise<unknown>) {
   const made: [string, unknown][] = []
   const events = new Proxy(
@@ -95,8 +95,8 @@ const calls = (wanted: EventDraft) =>
     for (const step of stepsBetween('club', seen, wanted, timeZone)) await step(events)
   })
 
-describe('the form of an event', () => {
-  it('shows the event in the venue’s zone, without numbers that cannot be sold', () => {
+describe('the event form', () => {
+  it('shows the event in the venue’s time zone, excluding slots that cannot be sold', () => {
     expect(seen.details.start).toBe('2026-07-03T20:30')
     expect(seen.areas).toMatchObject([{ capacity: '299' }])
     expect(seen.tickets).toMatchObject([{ prices: { adult: '20.00' }, limit: '' }])
@@ -104,7 +104,7 @@ describe('the form of an event', () => {
     expect(problemsOf(seen)).toEqual({})
   })
 
-  it('takes no time that the clocks are put forward past, and no name twice', () => {
+  it('rejects times skipped by a daylight saving change, and duplicate names', () => {
     const twice = edited(({ details, areas, tickets }) => {
       Object.assign(details, { start: '2027-03-28T01:30', salesUntil: '2027-03-28T01:10' })
       areas.push({ areaId: 'bar', kind: 'general-admission', name: ' pit', capacity: '10' })
@@ -117,7 +117,7 @@ describe('the form of an event', () => {
     ])
   })
 
-  it('takes no new start for a performance that had guests long ago', () => {
+  it('rejects rescheduling a performance that is long past and had customers', () => {
     const startOf = (start: string, hasBuyers: boolean) =>
       draftProblems(seen, { nowMs, timeZone, standing: { ...standing, start, hasBuyers } }).start
     expect(startOf('2023-07-02T20:30', true)).toMatch(/too far in the past/)
@@ -127,7 +127,7 @@ describe('the form of an event', () => {
     ])
   })
 
-  it('begins with one standing area and one ticket, and asks for the rest', () => {
+  it('starts with one standing area and one ticket, and requires the remaining fields', () => {
     const draft = emptyDraft(choices)
     const problems = draftProblems(draft, { nowMs, timeZone, standing: { claimed: new Map() } })
     expect(Object.keys(problems)).toEqual([
@@ -151,11 +151,11 @@ describe('the form of an event', () => {
     ['ticket.0.note', draft => Object.assign(draft.tickets[0] ?? {}, { note: 'n'.repeat(161) })],
     ['ticket.0.limit', draft => Object.assign(draft.tickets[0] ?? {}, { limit: '0' })],
     ['ticket.0.sells', draft => Object.assign(draft.tickets[0] ?? {}, { sells: undefined })],
-  ])('finds what is wrong with %s', (field, change) => {
+  ])('reports a problem with %s', (field, change) => {
     expect(Object.keys(problemsOf(edited(change)))).toEqual([field])
   })
 
-  it('refuses a sale that closes days after the event, unless it is saved that way', () => {
+  it('rejects a sale that closes days after the event, unless it was already saved that way', () => {
     const late = edited(draft => Object.assign(draft.details, { salesUntil: '2026-08-20T10:00' }))
     const wrongIn = (saved: SavedEventStatus) =>
       Object.keys(draftProblems(late, { nowMs, timeZone, standing: saved }))
@@ -169,12 +169,12 @@ describe('the form of an event', () => {
   })
 })
 
-describe('saving it', () => {
-  it('does nothing where nothing was changed, whatever else the event has become', async () => {
+describe('saving', () => {
+  it('sends nothing if the form is unchanged, regardless of other changes to the event', async () => {
     expect(await calls(structuredClone(seen))).toEqual([])
   })
 
-  it('sends what was changed, what is sold before what sells it, and the other way round when it goes', async () => {
+  it('sends only the changes, adding areas before their tickets and removing them afterwards', async () => {
     const wanted = edited(draft => {
       draft.details.name = 'Late Club'
       draft.columns.push({ priceType: 'child', name: 'Child' })
@@ -199,7 +199,7 @@ describe('saving it', () => {
     })
   })
 
-  it('adds a price before it takes the last other one away', async () => {
+  it('adds the new price before removing the last existing one', async () => {
     const wanted = edited(draft => {
       draft.columns.push({ priceType: 'child', name: 'Child' })
       Object.assign(draft.tickets[0] ?? {}, { prices: { adult: '', child: '9.5' }, limit: '2' })
@@ -214,7 +214,7 @@ describe('saving it', () => {
     ])
   })
 
-  it('makes the event that a lost try may have made already, with what was typed since', async () => {
+  it('retries a create whose response was lost, then applies the edits made since', async () => {
     const sent = edited(({ details }) => Object.assign(details, { name: 'Late Club' }))
     const ids = { operationId: 'o1', eventId: 'club', status: 'draft' as const }
     const made = await callsOf(events => makeEvent(events, ids, { first: seen, sent }, timeZone))
@@ -226,7 +226,7 @@ describe('saving it', () => {
     expect([once?.[0], more]).toEqual(['create', []])
   })
 
-  it('says of a copy all that the event says', () => {
+  it('carries all of the event’s details over to a copy', () => {
     expect(seen.areas.map(areaFrom)).toEqual([
       { kind: 'general-admission', areaId: 'pit', name: 'Pit', capacity: 299 },
     ])

@@ -22,7 +22,7 @@ export interface EventFormProps {
   locked?: boolean
   /** Shown beside the details. */
   aside?: ReactNode
-  /** A new event can have several dates. The form's times are then those of the first. */
+  /** A new event can have several dates, in which case the form's times refer to the first. */
   dates?: SeveralDates & { problems: EventProblems; card(problems: EventProblems): ReactNode }
   /** Shown above the details. */
   notice?: ReactNode
@@ -35,7 +35,7 @@ export interface EventFormProps {
   onSend(how: string): void
 }
 
-/** An event as one form: what it is, its places, its tickets. */
+/** The complete event form: details, places and tickets. */
 export function EventForm(props: EventFormProps) {
   const { draft, choices, standing, made, dates, locked = false, aside, bar, onDraft, onSend } = props
   const timeZone = useTimeZone()
@@ -53,12 +53,12 @@ export function EventForm(props: EventFormProps) {
     }
   }
   const { problems: found, submit } = useChecked(findProblems, onSend)
-  // No other date would do either, so this is said before Save.
+  // Show this error before Save, because no other date would be valid either.
   const { longOver } = eventsText.problems
   const isLongOver = startProblem(draft.details.start, standing, Date.now(), timeZone) === longOver
   const problems: EventProblems = isLongOver ? { ...found, start: longOver } : found
   const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
-  // A plan gives the places, so the prices come first then.
+  // With a seating plan the places are already defined, so the prices are shown first.
   const places = (
     <AreaFields
       {...{ choices, problems }}
@@ -107,7 +107,7 @@ export function EventForm(props: EventFormProps) {
   )
 }
 
-/** The bar grows when it has a question, and must not hide the field that is being typed in. */
+/** The bar grows when it shows a prompt, and must not cover the focused field. */
 function keepFocusInView(fields: HTMLDivElement) {
   const observer = new ResizeObserver(() =>
     fields.querySelector(':focus')?.scrollIntoView({ block: 'nearest' }),

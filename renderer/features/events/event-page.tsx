@@ -34,7 +34,7 @@ import { useSaving } from './use-saving'
 
 const text = eventsText
 
-/** One event, live: its form and its sales. */
+/** The live page for one event, with its form and sales. */
 export function EventPage({ eventId }: { eventId: string }) {
   useHelpTopic('office/events#change-an-event-or-a-production')
   const inventory = useInventory()
@@ -105,7 +105,7 @@ function LiveEvent({
   const withTimesMoved = usePostponing(draft)
   const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
   const isCancelled = event.status === 'cancelled'
-  // After a failure, the event may differ because a part of the changes is saved.
+  // After a failed save, the event may differ simply because some of the changes were applied.
   const isMeanwhile = isDirty && action.state.status === 'idle' && !saysTheSame(edited.seen, now)
 
   return (

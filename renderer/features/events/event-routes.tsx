@@ -3,7 +3,7 @@ import { EventPage } from './event-page'
 import { EventsPage } from './events-page'
 import { NewEventPage } from './new-event-page'
 
-/** The list of events, a new one, or one of them. */
+/** Routes for the event list, the new event form and individual events. */
 export function EventRoutes() {
   return (
     <Switch>

@@ -23,7 +23,7 @@ interface EventTableProps {
   isOver: boolean
 }
 
-/** A list of events. A production is one row, which opens to show its performances. */
+/** A list of events. A production is a single row that expands to show its performances. */
 export function EventTable({ events, empty, isOver }: EventTableProps) {
   const [open, setOpen] = useState<string[]>([])
   const zone = useTimeZone()

@@ -9,7 +9,7 @@ import { textProblem } from '../../ui/text-problem'
 /** Converts a value to the text of its field, and back. `start` is the instant at which the event starts. */
 interface FieldKind<Value> {
   typed: (value: Value, timeZone: string, start: string) => string
-  /** Only called with a text that has no `problem`. */
+  /** Only called with text for which `problem` returns undefined. */
   read: (typed: string, timeZone: string, start: string) => Value
   problem: (typed: string, timeZone: string) => string | undefined
 }
@@ -29,14 +29,14 @@ export const moment = {
   problem: momentProblem,
 } satisfies FieldKind<string | null>
 
-/** What an empty *Sale closes* means for these dates. */
+/** Describes the default that applies to these dates when *Sale closes* is empty. */
 export function closesHint(dates: readonly { end?: string | undefined }[]): string {
   const { salesUntilHint, salesUntilEndHint, salesUntilMixedHint } = eventsText.details
   if (!dates.some(({ end }) => end)) return salesUntilHint
   return dates.every(({ end }) => end) ? salesUntilEndHint : salesUntilMixedHint
 }
 
-/** Reads `45` and `45 mins`. */
+/** Parses `45` and `45 mins`. */
 export const typedMinutes = (typed: string): number | undefined =>
   typedCount(typed.replace(/m(in(ute[ns]?|s)?)?\.?\s*$/i, ''))
 
@@ -45,7 +45,7 @@ export const doorsProblem = (typed: string): string | undefined =>
     ? undefined
     : eventsText.problems.doors(doorsMinutesAtMost)
 
-/** Doors are typed as minutes before the start, so they follow it. */
+/** The doors time is entered as minutes before the start, so it moves with the start. */
 const doors: FieldKind<string | null> = {
   typed: (instant, _, start) => (instant ? String(minutesBefore(start, instant)) : ''),
   read(typed, _, start) {
@@ -57,7 +57,7 @@ const doors: FieldKind<string | null> = {
 
 const { shape } = eventDetails
 
-/** The kind of each field of an event. The form is filled, checked and read by this table. */
+/** The kind of each event field. This table drives how the form is populated, validated and parsed. */
 export const fieldKinds: { [Field in EventField]: FieldKind<EventDetails[Field]> } = {
   name: words(shape.name),
   presenter: words(shape.presenter),

@@ -10,16 +10,19 @@ import { productionText as text } from '../../ui/text/later'
 import { layoutPath } from '../halls/paths'
 import { groupedBy } from './production/grouped'
 
-/** The page and the report of each coming production of this name, or else of the past ones, and the plans of each such hall. */
+/**
+ * Finds the page and report of each matching upcoming production (or past ones, if there are none), and the plans of each
+ * matching hall.
+ */
 export async function findInProgramme(typed: string): Promise<SearchResult[]> {
   const { schedule, plans } = await terminal.events.choices()
   const coming = schedule.filter(({ name }) => answersTo(typed, name))
-  // A past event has to be loaded, so the past is asked only if nothing comes.
+  // Past events have to be loaded, so search them only if no upcoming event matches.
   const { events: past = [] } =
     coming.length > 0
       ? {}
       : await terminal.events.list({ which: 'over', text: typed, offset: 0, limit: mostOfAKind })
-  // The list also finds by place, by type, and by a date alone.
+  // The list also matches on location, type or date alone, so filter its results by name.
   const withoutDate = daysNamed(typed, Date.now(), timeZoneNow())?.rest || typed
   const named = [...coming, ...past.filter(({ name }) => answersTo(withoutDate, name))]
   const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {

@@ -3,7 +3,7 @@ import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { layout } from '../../gallery/troubles'
 
-/** The recorded show as a run of 400 nights, with a single event of its name. */
+/** Turns the recorded show into a run of 400 nights, plus one standalone event with the same name. */
 function longRun({ seated }: Recording): Production {
   const { event, ticketTypes: tickets } = seated.value
   const later = (at: string, days: number) => new Date(Date.parse(at) + days * 86_400_000).toISOString()

@@ -15,7 +15,7 @@ interface HallFieldProps {
 
 const keyOf = (layout: EventLayoutId | undefined) => (layout ? `${layout.hallId}/${layout.layoutId}` : '')
 
-/** Chooses the hall and layout of a new event, and so its location, places and tickets. */
+/** Selects the hall and layout of a new event, which determine its location, places and tickets. */
 export function HallField({ draft, choices, problem, onDraft }: HallFieldProps) {
   const chosen = planIn(choices, draft.plan)
   const plans = choices.plans.filter(plan => plan.isPublished || plan === chosen)

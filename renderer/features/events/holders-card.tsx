@@ -22,7 +22,7 @@ const canBeReached = ({ buyer, customerPhone }: FoundOrders['rows'][number]) =>
 
 const holderOf = ({ buyer, customerName }: FoundOrders['rows'][number]) => buyer ?? { name: customerName }
 
-/** Adds the next orders from A to Z, first those whose buyers can be reached. */
+/** Loads the next orders alphabetically, starting with buyers who have contact details. */
 async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrders> {
   const more: FoundOrders['rows'] = []
   let found = before
@@ -36,7 +36,7 @@ async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrder
   return { ...found, rows: [...(before?.rows ?? []), ...more] }
 }
 
-/** Who has tickets for an event, and how to reach them. */
+/** Lists an event's ticket holders and their contact details. */
 export function HoldersCard({ eventId, isPostponed }: { eventId: string; isPostponed: boolean }) {
   const title = isPostponed ? text.title : text.all
   const { answer, state, run } = useLatest(readOn)

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
 import type { Which } from './use-event-list'
 
-/** Which events the list shows, and its search. The way back from an event or a production leads to the same list. */
+/** The list's filter and search text, preserved when returning from an event or production. */
 export const useListed = create<{ which: Which; wanted: string }>(() => ({ which: 'coming', wanted: '' }))
 
-/** A new event is a coming one, so its form ends the search as any other page does. */
+/** The new event form resets the list like any other page, because the new event will be under upcoming events. */
 const keepsList = /^#\/manage\/(events(?!\/(new|copy|dates)\b)|productions)/
 
 window.addEventListener('hashchange', () => {

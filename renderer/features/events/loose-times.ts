@@ -2,11 +2,14 @@ import { besideStart, isTimeAlone } from '#shared/base/evenings'
 import { readTyped } from '../../ui/typed-moment'
 import type { EventDraft } from './draft'
 
-/* An end or a sale's close may be typed as a time alone before the start is known. It stays loose until the event is saved. */
+/*
+ * The end and the sale's closing time may be entered without a date before the start is known. These "loose" times get no
+ * fixed date until the event is saved.
+ */
 
 const fields = ['end', 'salesUntil'] as const
 
-/** The draft with its loose times beside its start. */
+/** Returns the draft with its loose times resolved relative to its start. */
 export function withTimesPlaced(draft: EventDraft): EventDraft {
   const details = { ...draft.details }
   const { start } = details
@@ -18,7 +21,7 @@ export function withTimesPlaced(draft: EventDraft): EventDraft {
   return { ...draft, details }
 }
 
-/** `next` with the loose times of `typed` again, where it has not changed what was `shown` for them. */
+/** Restores the loose times from `typed` into `next`, for fields that still have the value in `shown`. */
 export function withTimesLoose(next: EventDraft, shown: EventDraft, typed: EventDraft): EventDraft {
   const details = { ...next.details }
   for (const field of fields)

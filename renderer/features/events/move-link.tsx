@@ -24,7 +24,7 @@ function newerPlan({ event: { plan }, choices }: MoveProps) {
   return plan && published && published.version > plan.version ? published : undefined
 }
 
-/** Says when the layout of a performance has a newer version, and leads to the page that moves it there. */
+/** Shown when a performance's layout has a newer version. Links to the page for moving the performance to it. */
 export function NewerPlanCallout(props: MoveProps) {
   const newer = newerPlan(props)
   return (
@@ -36,7 +36,10 @@ export function NewerPlanCallout(props: MoveProps) {
   )
 }
 
-/** Leads to the move of a performance, unless `NewerPlanCallout` does, and to the guests whom a move gave other seats. */
+/**
+ * Links to the page for moving a performance (unless `NewerPlanCallout` already does) and to the customers reseated by a
+ * move.
+ */
 export function MoveLink(props: MoveProps) {
   const { event, choices } = props
   const own = planIn(choices, event.plan)

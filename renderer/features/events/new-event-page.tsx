@@ -19,9 +19,9 @@ const text = eventsText
 interface NewEventPageProps {
   /** The id of an event to copy. */
   copied?: string | undefined
-  /** The copy gets a pattern of dates, and keeps the distance of the original's other times. */
+  /** The copy uses a date pattern, and the original's other times keep their offset from the start. */
   isSeries?: boolean
-  /** The layout to begin with. */
+  /** The initial layout. */
   layout?: EventLayoutId
 }
 

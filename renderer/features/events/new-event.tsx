@@ -31,10 +31,10 @@ const text = eventsText
 const nothingStands = { claimed: new Map<string, number>() }
 const nothingMade = new Set<string>()
 
-/** What was typed into the form. */
+/** The form's input. */
 interface NewEventInputs {
   edited: EventDraft
-  /** The start that its other times belong to, while its own is empty or half typed. */
+  /** The last valid start. The other times are relative to it while the start field is empty or incomplete. */
   lastStart: string
   pattern: EventSeries
   isSeveral: boolean
@@ -43,18 +43,18 @@ interface NewEventInputs {
 const useUnsaved = unsavedDrafts<NewEventInputs>()
 
 interface NewEventProps {
-  /** Names what the form began with. What is typed waits under it while another screen is open. */
+  /** Identifies the form's starting point. Unsaved input is stored under this key while another screen is open. */
   origin: string
   choices: EventChoices
   first: EventDraft
   original: Inventory | undefined
-  /** The form begins with a pattern of dates. */
+  /** The form opens with a date pattern. */
   isSeries: boolean
   /** Called after a failure: the choices may be out of date. */
   onFailed(): void
 }
 
-/** The form of a new event, or of several performances of one production. */
+/** The form for a new event, or for several performances of one production. */
 export function NewEvent({ origin, choices, first, original, isSeries, onFailed }: NewEventProps) {
   const timeZone = useTimeZone()
   const today = dayKey(Date.now(), timeZone)

@@ -9,11 +9,11 @@ const text = eventsText.priceTypes
 
 interface NewPriceKindProps {
   known: readonly PriceKind[]
-  /** Gets nothing when the user cancels. */
+  /** Called with no argument when the user cancels. */
   onDone(kind?: PriceKind): void
 }
 
-/** Names a new price type inside an event's form. Enter adds it, and does not send the event's form. */
+/** Creates a price type from within the event form. Enter adds it without submitting the outer form. */
 export function NewPriceKind({ known, onDone }: NewPriceKindProps) {
   const [draft, setDraft] = useState(kindDraftOf)
   const [isChecked, setChecked] = useState(false)

@@ -31,8 +31,8 @@ const choicesWith = (...plans: PlanChoice[]): EventChoices => ({
   plans,
 })
 
-describe('the form of an event in a hall', () => {
-  it('begins in the only hall, with its location and a ticket for each zone and standing area', () => {
+describe('the form for an event in a hall', () => {
+  it('defaults to the only hall, with its location and a ticket for each zone and standing area', () => {
     expect(firstDraft(choicesWith(first))).toMatchObject({
       details: { location: 'Main stage' },
       areas: [{ name: 'Pit', capacity: '80' }],
@@ -42,7 +42,7 @@ describe('the form of an event in a hall', () => {
     expect(firstDraft(choicesWith(first, studio), studio).details.location).toBe('Studio')
   })
 
-  it('refuses more places than the hall is licensed for, unless the event has them already', () => {
+  it('rejects more places than the hall is licensed for, unless the event already has them', () => {
     const draft = firstDraft(choicesWith(first))
     const problem = (capacity: number, areas: typeof draft.areas = []) =>
       draftProblems(draft, {
@@ -58,7 +58,7 @@ describe('the form of an event in a hall', () => {
     ])
   })
 
-  it('holds an event without a plan to the licence of the hall that it names', () => {
+  it('applies the named hall’s licensed capacity to an event without a plan', () => {
     const choices = choicesWith({ ...first, licence: { capacity: 320, seats: 300 } })
     const { details, ...draft } = onPlan(firstDraft(choices), undefined, choices)
     const at = (location: string) => licenceFor(choices, { ...draft, details: { ...details, location } })
@@ -68,7 +68,7 @@ describe('the form of an event in a hall', () => {
     ])
   })
 
-  it('follows a newer version, and keeps its prices and the zones that it leaves unsold', () => {
+  it('moves to a newer version, keeping its prices and its unsold zones', () => {
     const draft = firstDraft(choicesWith(first))
     const tickets = draft.tickets.flatMap(one =>
       one.name === 'Side' ? [] : { ...one, prices: { adult: '20' } },
@@ -88,13 +88,13 @@ describe('the form of an event in a hall', () => {
     ])
   })
 
-  it('copies no ticket for a zone that the original lost when it was moved', () => {
+  it('does not copy a ticket for a zone that the original lost in a move', () => {
     const moved = choicesWith({ ...first, zones: [zone('Front')] })
     const { tickets } = fittingItsPlan(firstDraft(choicesWith(first)), moved)
     expect(tickets.map(({ name }) => name)).toEqual(['Front', 'Pit'])
   })
 
-  it('keeps the typed prices in another hall, without a hall, and on the way back', () => {
+  it('keeps the typed prices when switching to another hall, to no hall, and back', () => {
     const other = { ...studio, zones: [zone('Stalls')] }
     const choices = choicesWith(first, other)
     let draft = firstDraft(choices, first)
@@ -106,14 +106,14 @@ describe('the form of an event in a hall', () => {
     expect(prices).toEqual(['40,37', '40', '40,39,38,37'])
   })
 
-  it('takes nothing of the hall along when the hall is taken away', () => {
+  it('clears everything that came from the hall when the hall is removed', () => {
     const choices = choicesWith(first)
     const draft = onPlan(firstDraft(choices), undefined, choices)
     expect([draft.plan, draft.details.location, draft.tickets.length]).toEqual([undefined, '', 1])
   })
 })
 
-it('tells the missing tickets from a second ticket for places that have one', () => {
+it('distinguishes missing tickets from a second ticket for the same places', () => {
   const whole = firstDraft(choicesWith(first))
   const lacking = { ...whole, tickets: whole.tickets.slice(0, 2) }
   const missing = whole.tickets.slice(2).map(({ type }) => ({ type }))

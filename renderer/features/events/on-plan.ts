@@ -20,7 +20,10 @@ export const isSameLayout = (a: EventLayoutId, b: EventLayoutId): boolean =>
 export const planIn = ({ plans }: EventChoices, id: PlanVersionId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.version === id.version)
 
-/** The licence of the event's hall. An event without a plan is in the hall whose name it has as its place, and uses none of its seats. */
+/**
+ * The licence of the event's hall. An event without a plan is matched to a hall by its location name, and uses none of
+ * that hall's seats.
+ */
 export function licenceFor(choices: EventChoices, { plan, details }: EventDraft): PlanChoice['licence'] {
   if (plan) return planIn(choices, plan)?.licence
   const { licence } = choices.plans.find(({ hallName }) => isSameName(hallName, details.location)) ?? {}
@@ -30,7 +33,7 @@ export function licenceFor(choices: EventChoices, { plan, details }: EventDraft)
 export const publishedIn = ({ plans }: EventChoices, id: EventLayoutId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.isPublished)
 
-/** The draft of a new event: on `layout`, else in the venue's hall if it has only one. */
+/** The draft for a new event. It uses `layout` if given, or the venue's hall if there is only one. */
 export function firstDraft(choices: EventChoices, layout?: EventLayoutId): EventDraft {
   const published = choices.plans.filter(plan => plan.isPublished)
   const isOneHall = new Set(published.map(plan => plan.hallId)).size === 1
@@ -38,21 +41,21 @@ export function firstDraft(choices: EventChoices, layout?: EventLayoutId): Event
   return plan ? onPlan(emptyDraft(choices), plan, choices) : emptyDraft(choices)
 }
 
-/** The draft on the published version of its layout, if there is one. */
+/** Moves the draft to the published version of its layout, if there is one. */
 export function onPublished(draft: EventDraft, choices: EventChoices): EventDraft {
   const plan = publishedIn(choices, draft.plan)
   return plan && plan.version !== draft.plan?.version ? onPlan(draft, plan, choices) : draft
 }
 
-/** The draft without the zones that its plan lacks. The tickets of a performance that was moved may still name them. */
+/** Removes zones that are not in the draft's plan. A moved performance's tickets may still refer to them. */
 export function fittingItsPlan(draft: EventDraft, choices: EventChoices): EventDraft {
   const plan = planIn(choices, draft.plan)
   return plan ? onPlan(draft, plan, choices) : draft
 }
 
 /**
- * The draft in another hall, or on another of its plans. Tickets that still sell something stay, and each new zone and
- * standing area gets one, with the prices that were typed: see `withPricesOf`.
+ * Moves the draft to another hall or plan. Tickets that still cover any places are kept, and each new zone and standing
+ * area gets a ticket with the previously typed prices (see `withPricesOf`).
  */
 export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices: EventChoices): EventDraft {
   const before = planIn(choices, draft.plan)
@@ -75,7 +78,10 @@ export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices:
   return isSameHall ? complete : withPricesOf(draft, complete)
 }
 
-/** In another hall, a ticket gets the prices that were last typed under its name, or else those in its row. */
+/**
+ * After a change of hall, a ticket gets the prices last typed for a ticket of the same name, falling back to those in the
+ * same row.
+ */
 function withPricesOf(before: EventDraft, draft: EventDraft): EventDraft {
   const priced = before.tickets.filter(({ prices }) => Object.values(prices).some(Boolean))
   const formerTickets = [...priced, ...(before.formerTickets ?? [])]
@@ -124,7 +130,7 @@ interface Sellable {
   sells: SellsDraft
 }
 
-/** The zones, and the standing areas with a name, that no ticket sells. */
+/** The zones and named standing areas that no ticket covers. */
 export function unsoldIn(draft: EventDraft, choices: EventChoices): Sellable[] {
   const sold = draft.tickets.flatMap(({ sells }) => sells ?? [])
   const zones = zonesOf(draft, choices)
@@ -137,7 +143,7 @@ export function unsoldIn(draft: EventDraft, choices: EventChoices): Sellable[] {
   return [...zones, ...areas]
 }
 
-/** `tickets`, and one more for each of `unsold`, which has the prices of an `earlier` ticket of its name. */
+/** Returns `tickets` plus a new ticket for each of `unsold`, priced like the `earlier` ticket of the same name. */
 export function withTicketsFor(
   unsold: readonly Sellable[],
   tickets: readonly TicketDraft[],

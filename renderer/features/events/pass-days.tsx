@@ -8,7 +8,7 @@ import type { EventProblems } from './problems'
 
 const text = eventsText.passes
 
-/** On which days of a festival each ticket type is valid. */
+/** Selects the festival days on which each ticket type is valid. */
 export function PassDays({
   draft,
   problems,

@@ -4,7 +4,7 @@ import { eventsText } from '../../ui/text/later'
 const text = eventsText.plan
 const sectionsShown = 4
 
-/** Names the hall, layout and version of an event, and says what seats it has. */
+/** Shows an event's hall, layout and version, with a summary of its seats. */
 export function PlanSummary({ plan }: { plan: PlanChoice }) {
   const { hallName, layoutName, version, sections, heldBack } = plan
   const shown = sections.length > sectionsShown + 1 ? sections.slice(0, sectionsShown) : sections

@@ -9,7 +9,7 @@ import { cellLooks, type TicketFieldsProps, TicketRow } from './ticket-row'
 export function PriceGrid({ draft, choices, problems, made, onDraft }: TicketFieldsProps) {
   const { tickets } = draft
   const setTickets = (next: TicketDraft[]) => onDraft({ ...draft, tickets: next })
-  // A price type that is new gets the next position of the venue's list.
+  // A new price type goes at the end of the venue's list.
   const order = [...new Set([...choices.priceTypes, ...draft.columns].map(({ priceType }) => priceType))]
   const columns = order.flatMap(id => draft.columns.find(({ priceType }) => priceType === id) ?? [])
   return (
@@ -45,7 +45,7 @@ export function PriceGrid({ draft, choices, problems, made, onDraft }: TicketFie
   )
 }
 
-/** The arrow keys go to the price above and below. */
+/** The up and down arrow keys move between prices in a column. */
 function moveInColumn(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowUp: -1, ArrowDown: 1 }[event.key]
   const name = event.target instanceof HTMLInputElement ? event.target.name : ''

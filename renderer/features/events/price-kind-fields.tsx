@@ -16,7 +16,7 @@ interface PriceKindFieldsProps {
   onDraft(draft: KindDraft): void
 }
 
-/** The name of a price type, and whether its prices are for one ticket, for a party, or from a number of tickets. */
+/** The fields for a price type's name and rule: per ticket, per party, or with a minimum number of tickets. */
 export function PriceKindFields({ draft, problems, isRuleFixed = false, onDraft }: PriceKindFieldsProps) {
   return (
     <div className="grid min-w-0 grow grid-cols-[minmax(0,1fr)_minmax(0,1fr)_--spacing(20)] items-start gap-2">

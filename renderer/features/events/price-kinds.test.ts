@@ -3,7 +3,7 @@ import { kindsOf } from './price-kinds'
 
 const kinds = (...names: string[]) => names.map(name => ({ priceType: name, name }))
 
-it('orders price types as the venue lists them, whenever they were added', () => {
+it('sorts price types in the venue’s order, regardless of when they were added', () => {
   const tickets = [{ prices: kinds('unlisted', 'adult', 'concession') }, { prices: kinds('adult', 'child') }]
   expect(kindsOf(tickets, kinds('adult', 'family', 'child', 'concession'))).toEqual(
     kinds('adult', 'child', 'concession', 'unlisted'),

@@ -8,10 +8,10 @@ import { textProblem } from '../../ui/text-problem'
 import type { EventProblems } from './problems'
 
 const text = eventsText.priceTypes
-/** So many price types have a key at the counter. */
+/** The number of price types that have a shortcut key at the counter. */
 const keys = 8
 
-/** A price type as it is typed. */
+/** The form values for a price type. */
 export interface KindDraft {
   name: string
   rule: 'each' | 'party' | 'fromCount'
@@ -35,22 +35,22 @@ export function kindProblems({ name, rule, count }: KindDraft, others: readonly 
   }
 }
 
-/** A new price type, from a draft without problems. Two managers who type the same name get the same id. */
+/** Creates a price type from a valid draft. Two managers who enter the same name get the same id. */
 export function kindFrom({ name, rule, count }: KindDraft, others: readonly ListEntry[]): PriceKind {
   const taken = others.map(keyOfEntry)
   const priceType = freeId(slugOf(name) || newIdFor(name), taken)
   return { priceType, name: name.trim(), ...(rule !== 'each' && { [rule]: typedCount(count) }) }
 }
 
-/** The key of the price type at this position of the venue's list. */
+/** The shortcut key for the price type at this position in the venue's list. */
 export const keyAt = (position: number): string | undefined =>
   position < keys ? `F${position + 1}` : undefined
 
-/** What a price of this type is for, unless it is for any one ticket. */
+/** Describes a price type's party or minimum quantity rule. Undefined for an ordinary per-ticket price. */
 export const ruleOf = ({ party, fromCount }: ListEntry): string | undefined =>
   party ? text.party(party) : fromCount ? text.fromCount(fromCount) : undefined
 
-/** The price types of some tickets, each once, in the order of the venue's list. */
+/** The distinct price types of the given tickets, in the order of the venue's list. */
 export function kindsOf(
   tickets: readonly { prices: readonly PriceKind[] }[],
   listed: readonly PriceKind[],

@@ -10,29 +10,35 @@ import { textProblem } from '../../ui/text-problem'
 import { type AreaDraft, daysOf, type EventDraft, type TicketDraft } from './draft'
 import { fieldKinds } from './field-kinds'
 
-/** What is wrong with an event's form, by the name of the field. */
+/** The event form's validation errors, by field name. */
 export type EventProblems = Partial<Record<string, string>>
 
-/** Limits from the saved event: a past start may stay, and an area cannot have fewer places than are claimed. */
+/**
+ * Constraints from the saved event: an existing start in the past is allowed, and an area cannot have fewer places than
+ * are claimed.
+ */
 export interface SavedEventStatus {
   start?: string
   claimed: ReadonlyMap<string, number>
-  /** Their places may stay, even if the hall's licence has been lowered since. */
+  /** The saved areas. Their capacity remains valid even if the hall's licensed capacity has since been reduced. */
   areas?: readonly AreaDraft[]
-  /** A place is sold, reserved or held. */
+  /** At least one place is sold, reserved or held. */
   hasBuyers?: boolean
-  /** It may keep a late close that another program gave it. */
+  /** The event may keep a late closing time that was set by another program. */
   closesLate?: boolean
 }
 
 const text = eventsText.problems
 const dayMs = 86_400_000
-/** A day typed without its year is a coming one, and would put the old tickets of such an event on a new night. */
+/**
+ * Events older than this cannot be rescheduled by accident: a date typed without a year is read as a future date, which
+ * would move their old tickets to a new night.
+ */
 const longOverMs = 30 * dayMs
 const { shape: area } = newStandingArea
 const { shape: type } = newTicketType
 
-/** Why a start cannot be saved. */
+/** The validation error for a start time, if any. */
 export function startProblem(local: string, standing: SavedEventStatus, nowMs: number, timeZone: string) {
   const start = instantAt(local, timeZone)
   if (start === undefined) return text.start
@@ -41,7 +47,7 @@ export function startProblem(local: string, standing: SavedEventStatus, nowMs: n
   return standing.hasBuyers && before < nowMs - longOverMs ? text.longOver : undefined
 }
 
-/** Whether the sale closes over a day after the performance, which would keep it on the counter. */
+/** Whether the sale closes more than a day after the performance, which would keep it listed at the counter. */
 export function closesLate({ start, end, salesUntil }: EventDraft['details'], timeZone: string): boolean {
   const at = (local: string) => instantAt(local, timeZone)
   const [until, last] = [at(salesUntil), at(end) ?? at(start)]

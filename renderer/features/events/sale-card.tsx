@@ -20,7 +20,7 @@ import { hasBuyers, totalsOf, unpricedIn } from './totals'
 
 const text = eventsText.sale
 
-/** An event's sales, live, and the actions on the whole event. */
+/** An event's live sales, and the actions that apply to the whole event. */
 export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
   const { event } = inventory
   const { eventId, status } = event

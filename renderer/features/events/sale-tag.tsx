@@ -6,7 +6,7 @@ import { eventsText as text } from '../../ui/text/later'
 
 const tones: Partial<Record<SaleState, Tone>> = { 'on-sale': 'ok', closed: 'warn', cancelled: 'danger' }
 
-/** Whether an event is being sold at `now`, and if not, why. */
+/** Shows whether an event is on sale at `now` and, if not, why. */
 export function SaleTag({ sale, now, isSoldOut = false }: { sale: EventSalePeriod; now: number; isSoldOut?: boolean }) {
   const timeZone = useTimeZone()
   const state = saleStateOf(sale, now)

@@ -16,7 +16,7 @@ export interface SellsChipsProps {
   onSells(sells: SellsDraft | undefined): void
 }
 
-/** What a ticket sells: one standing area, or the zones of the seats. */
+/** Selects the places that a ticket covers: one standing area, or seating zones. */
 export function SellsChips({ label, sells, draft, choices, disabled, problem, onSells }: SellsChipsProps) {
   const zones = new Map(zonesOf(draft, choices).map(({ zoneId, name }) => [zoneId, name]))
   for (const zone of sells?.by === 'zones' ? sells.zones : [])

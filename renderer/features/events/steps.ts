@@ -7,12 +7,12 @@ import { type EventDraft, saysTheSame, type TicketDraft } from './draft'
 import { areaFrom, detailsFrom, priceFrom, ticketFrom } from './reading'
 
 type EventsClient = TerminalClient['events']
-/** One change to an event, sent as its own call. Repeating it has no further effect. */
+/** One change to an event, sent as a separate, idempotent call. */
 export type EventEditStep = (events: EventsClient) => Promise<unknown>
 
 /**
- * Creates an event. `first` is the draft of the first try. If that try succeeded but its answer was lost, the event
- * already exists, and the changes typed since are applied as edits.
+ * Creates an event. `first` is the draft from the first attempt. If that attempt succeeded but its response was lost, the
+ * event already exists, and the changes typed since are applied as edits.
  * @returns the event's id
  */
 export async function makeEvent(

@@ -17,7 +17,7 @@ const text = eventsText.tickets
 /** No price type has this id. */
 const newKind = '+'
 
-/** The tickets of an event with their prices, and the means to add tickets and price types. */
+/** An event's tickets and prices, with controls for adding tickets and price types. */
 export function TicketFields(props: TicketFieldsProps) {
   const { draft, choices, onDraft } = props
   const { tickets, columns } = draft
@@ -56,7 +56,7 @@ export function TicketFields(props: TicketFieldsProps) {
         />
       }
     >
-      {/* No CSS container: inside the form's fieldset, Electron 41 draws none of it once the hall has changed. */}
+      {/* Do not use a CSS container here: inside the form's fieldset, Electron 41 stops rendering it after the hall changes. */}
       <div ref={body} className="grid grid-cols-1 gap-3 p-4">
         {isNaming && <NewPriceKind known={[...columns, ...others]} onDone={addColumn} />}
         <PriceGrid {...props} />

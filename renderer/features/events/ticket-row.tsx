@@ -14,7 +14,7 @@ import { SellsChips } from './sells-chips'
 
 const text = eventsText.tickets
 
-/** The widths that the grid's head shares with its rows. The names stay in view while the prices scroll. */
+/** Column widths shared by the grid's header and rows. The names stay in view while the prices scroll. */
 export const cellLooks = {
   name: 'sticky left-0 z-1 w-46 shrink-0 self-stretch bg-surface pl-1',
   price: 'w-23 max-w-28 shrink-0 grow',
@@ -30,7 +30,7 @@ interface TicketRowProps extends Pick<TicketFieldsProps, 'draft' | 'choices' | '
   onRemove(): void
 }
 
-/** A ticket's name and prices. The rest of it opens below. */
+/** A ticket's name and prices. Its other fields expand below. */
 export function TicketRow(props: TicketRowProps) {
   const { ticket, n, columns, draft, problems, onTicket } = props
   const [isOpened, setOpened] = useState(ticket.sells === undefined)

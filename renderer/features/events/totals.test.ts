@@ -3,7 +3,7 @@ import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { unpricedIn } from './totals'
 
-it('counts the free seats that no ticket sells', () => {
+it('counts the available seats that no ticket covers', () => {
   const areas = ['A', 'B'].map((zone, y) =>
     hallArea(hallSection({ sectionId: zone, rows: [4], at: [0, y], zone }), '..b.'),
   )

@@ -14,7 +14,7 @@ export interface Totals {
   blocked: number
 }
 
-/** Whether a place is sold, reserved or held. Blocks do not count. */
+/** Whether any place is sold, reserved or held. Blocks do not count. */
 export const hasBuyers = ({ sold, reserved, held }: Totals): boolean => sold + reserved + held > 0
 
 /** Counts the slots of all areas. */
@@ -30,7 +30,7 @@ export function totalsOf({ areas }: Inventory): Totals {
   }
 }
 
-/** How many free places none of `tickets` sells. They do not count as left. */
+/** The number of available places that none of `tickets` covers. They are excluded from the remaining count. */
 export function unpricedIn(
   { areas, plan }: Pick<PlannedInventory, 'areas' | 'plan'>,
   tickets: readonly Pick<TicketType, 'sells'>[],

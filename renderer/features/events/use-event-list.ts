@@ -15,7 +15,7 @@ async function readPart(which: 'drafts' | 'over', text: string, before: readonly
   return { which, text, events: [...before, ...events], more }
 }
 
-/** The events of one kind that a search for `text` finds. Upcoming events are live; the others are read on request. */
+/** The events of one kind that match `text`. Upcoming events are live; the others are loaded on demand. */
 export function useEventList(which: Which, text: string) {
   const { ids, byId, known } = useEvents()
   const timeZone = useTimeZone()

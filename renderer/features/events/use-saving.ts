@@ -15,14 +15,14 @@ import { gapFillers, pricedBy, sharedChanges, usualReach } from './production/re
 import { useLacking } from './production/use-lacking'
 import { stepsBetween } from './steps'
 
-/** The feed delivers a change in milliseconds. This limit ends the wait if somebody else edits the event meanwhile. */
+/** The feed delivers a change within milliseconds. This timeout ends the wait if another user edits the event concurrently. */
 const shownWithinMs = 1_000
 
 /** The event when editing began, and the edited draft. */
 type EventDraftEdit = Record<'seen' | 'wanted', EventDraft>
 const useUnsaved = unsavedDrafts<EventDraftEdit>(({ seen, wanted }) => !saysTheSame(seen, wanted))
 
-/** The edits of an event's form, and their saving: to the event, and to `others` of its production. */
+/** Tracks the edits in an event's form, and saves them to the event and to `others` in its production. */
 export function useSaving(event: Event, others: readonly Scheduled[], onSaved: () => void) {
   const timeZone = useTimeZone()
   const { eventId } = event
@@ -37,7 +37,7 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
   const changesIn = ({ seen, wanted }: EventDraftEdit) =>
     sharedChanges(seen, wanted, reach.gaps && lacking.length > 0)
   const [overlaps, setOverlaps] = useState<Overlap[]>([])
-  /** `skipped`: how many chosen performances could not get the prices. */
+  /** `skipped` is the number of selected performances whose prices could not be updated. */
   const [saved, setSaved] = useState<{ skipped: number }>()
   const edit = (next: EventDraftEdit | undefined) => {
     setSaved(undefined)

@@ -4,7 +4,7 @@ import { savePlan } from '#shared/halls/save-plan'
 import { terminal } from '../../transport'
 import type { LayoutId } from './paths'
 
-/** Runs `work` as the hall's editor, for a page that has no editor open. @throws Refusal `HALL_TAKEN` */
+/** Runs `work` while holding the hall's edit lock, for pages that have no editor open. @throws Refusal `HALL_TAKEN` */
 export async function asEditor(hallId: string, work: (editorId: string) => Promise<unknown>): Promise<void> {
   const editorId = newId()
   await terminal.halls.open({ hallId, editorId, takeOver: false })

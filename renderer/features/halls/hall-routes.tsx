@@ -3,7 +3,7 @@ import { LayoutPage } from './layout/layout-page'
 import { VersionPage } from './layout/version-page'
 import { HallsPage } from './list/halls-page'
 
-/** The list of halls, the plan of one layout, or one of its versions. */
+/** Routes for the hall list, a layout's plan and its versions. */
 export function HallRoutes() {
   return (
     <Switch>

@@ -1,4 +1,4 @@
-/** Names one layout of a hall. */
+/** Identifies one layout of a hall. */
 export interface LayoutId {
   hallId: string
   layoutId: string

@@ -1,4 +1,4 @@
-/** How people ask for everyday tasks, where the words alone would lead to another part of the manual first. */
+/** Extra search terms for everyday tasks, where a plain text search would rank another part of the manual first. */
 export const askedAs: Record<string, string[]> = {
   'counter/selling': ['selling'],
   'counter/selling#make-a-cash-sale': ['student', 'concession', 'receipt'],

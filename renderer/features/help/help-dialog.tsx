@@ -17,10 +17,10 @@ import { excerptOf, partsWith } from './search'
 
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
 
-/** The manual, opened at the page of the screen in view. It needs no network. */
+/** The manual, opened at the page for the current screen. It works offline. */
 export function HelpDialog() {
   const [location] = useLocation()
-  // The sign-in keeps the address of the last user's screen.
+  // On the sign-in page, the URL still points to the previous user's screen.
   const user = useUser()
   const screens = useDeclared('screens')
   const below = screens.flatMap(({ helpAt = {} }) =>
@@ -37,7 +37,7 @@ export function HelpDialog() {
         : ((user && (helpTopic() ?? own?.help)) ?? contents),
     ),
   )
-  /** Each visit, with the search that led to it. */
+  /** The pages visited, each with the search that led to it. */
   const [followed, setFollowed] = useState<(ManualLocation & { asked: string })[]>([])
   const last = followed.at(-1)
   const spot = last ?? first
@@ -63,7 +63,7 @@ export function HelpDialog() {
         onValue={setWords}
         onKeyDown={({ key }) => {
           if (key === 'Enter' && found?.[0]) open(found[0])
-          // The browser then scrolls what has the focus.
+          // The browser then scrolls the focused element.
           if (/^(Page|Arrow)(Up|Down)$/.test(key))
             body.current?.querySelector<HTMLElement>('article, button')?.focus()
         }}
@@ -83,14 +83,14 @@ export function HelpDialog() {
   )
 }
 
-/** How far each visit was scrolled when the reader followed a link, for *Back*. */
+/** The scroll position of each visited page when the reader followed a link, for *Back*. */
 const leftAt = new WeakMap<ManualLocation, number>()
 
 function Page({ spot, onOpen }: { spot: ManualLocation; onOpen(spot: ManualLocation): void }) {
   const article = useRef<HTMLElement>(null)
   useEffect(() => {
     const top = leftAt.get(spot)
-    // In newer browsers these return a promise, which React would take for a clean-up function.
+    // In newer browsers these return a promise, which React would mistake for a clean-up function.
     if (top !== undefined) article.current?.scrollTo({ top })
     else article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView()
   }, [spot])

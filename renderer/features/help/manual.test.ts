@@ -3,7 +3,7 @@ import { askedAs } from './asked-as'
 import { contents, pageAsHtml, spotAt } from './manual'
 import { excerptOf, partsWith } from './search'
 
-it('has the page and the heading that each screen, each form and each everyday question names', () => {
+it('contains every page and heading referenced by a screen, form or everyday question', () => {
   const declarations = import.meta.glob<string>(['../*/index.ts', '../**/*.tsx'], {
     eager: true,
     query: '?raw',
@@ -21,7 +21,7 @@ it('has the page and the heading that each screen, each form and each everyday q
   expect(named.filter(address => address.includes('#') && spotAt(address).place === 0)).toEqual([])
 })
 
-it('links to its own pages only, and shows its own pictures', () => {
+it('links only to its own pages and uses only its own images', () => {
   const html = pageAsHtml('office/reconciliation')
   expect(html).toContain(
     'data-page="operating/health#run-an-integrity-check">run the integrity check</button>',
@@ -31,7 +31,7 @@ it('links to its own pages only, and shows its own pictures', () => {
   expect(pageAsHtml(contents)).not.toContain('engineers')
 })
 
-it('leads each link with an anchor to its heading, and gives each link of the settings one', () => {
+it('resolves every anchor to a heading, and has an anchor in every settings link', () => {
   const linksOf = (page: string) =>
     [...pageAsHtml(page).matchAll(/data-page="(.+?)"/g)].map(([, address = '']) => address)
   const anchored = linksOf(contents)
@@ -86,7 +86,7 @@ it.each([
   ['e-mail', 'Email'],
   ['populate', 'Commands'],
   ['check-figures', 'Commands'],
-])('finds the answer to “%s” among the first two', (words, title) => {
+])('ranks the answer to “%s” in the top two', (words, title) => {
   expect(
     partsWith(words)
       .slice(0, 2)
@@ -98,7 +98,7 @@ it.each([
   ['floats', 'Type the float, and press Enter.'],
   ['spot count', 'Spot count: Alt+K'],
   ['nowhere', 'Open the drawer.'],
-])('shows what a part says of “%s”', (asked, excerpt) => {
+])('shows the excerpt that matches “%s”', (asked, excerpt) => {
   const words =
     '![A float]\n\n1. Open [the drawer]. Type the *float*,\n   and press `Enter`.\n\n| action | key |\n|---|---|\n| *Spot count* | `Alt+K` |\n'
   expect(excerptOf({ page: '', place: 0, pageTitle: '', title: '', words }, asked)).toBe(excerpt)

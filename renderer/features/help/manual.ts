@@ -15,13 +15,13 @@ const pictures = import.meta.glob<string>('../../../docs/pictures/*.png', {
 /** The manual's index. */
 export const contents = 'README'
 
-/** The path under `docs` that a link on a page leads to. */
+/** Resolves a link on a page to a path under `docs`. */
 const resolved = (link: string, page: string) =>
   new URL(link, `file:///docs/${page}`).pathname.replace('/docs/', '')
 
 /**
- * A page of the manual, such as `counter/selling`, as HTML. A link into the manual has its address in `data-page`.
- * Other links become plain text: they lead to the source code or the internet.
+ * Renders a page of the manual, such as `counter/selling`, as HTML. Internal links carry their target in `data-page`.
+ * Links to the source code or the internet become plain text.
  */
 export function pageAsHtml(page: string): string {
   const marked = new Marked({
@@ -43,20 +43,20 @@ export function pageAsHtml(page: string): string {
 
 const textOf = (page: string) => (texts[`${docs}${page}.md`] ?? '').split('\n## For engineers')[0] ?? ''
 
-/** A part of a page, from one heading to the next. `place` counts the page's headings from 0. */
+/** A section of a page, from one heading to the next. `place` is the heading's zero-based index. */
 export interface ManualSection {
   page: string
   place: number
   pageTitle: string
   title: string
-  /** Its Markdown, without the addresses of links. */
+  /** Its Markdown, without link targets. */
   words: string
 }
 
 /** A page, scrolled to one of its headings. */
 export type ManualLocation = Pick<ManualSection, 'page' | 'place'>
 
-/** Where an address such as `office/codes#add-an-article` leads. Anchors are made of headings as GitHub makes them. */
+/** Resolves an address such as `office/codes#add-an-article`. Anchors are derived from headings in the same way as on GitHub. */
 export function spotAt(address: string): ManualLocation {
   const [page = contents, anchor] = address.split('#')
   const anchorOf = ({ title }: ManualSection) =>

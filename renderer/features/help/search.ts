@@ -4,7 +4,7 @@ import { askedAs } from './asked-as'
 import { type ManualSection, parts, spotAt } from './manual'
 
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
-/** Other venues' words for what the manual calls by one name. */
+/** Maps terms used at other venues to the manual's own terms. */
 const synonyms = new Map(
   Object.entries({
     comp: 'complimentary',
@@ -25,7 +25,7 @@ const synonyms = new Map(
   }).map(([theirs, ours]) => [stemmer(theirs), ours]),
 )
 
-/** The usual tokenizer leaves backticks on a word. */
+/** The default tokenizer does not strip backticks. */
 const wordsIn = (text: string) =>
   text
     .toLowerCase()
@@ -39,13 +39,16 @@ const labelsIn = (text: string) => (text.match(/\*[^*]+\*/g) ?? []).map(stemsOf)
 const index = new MiniSearch({
   fields: ['title', 'pageTitle', 'words'],
   tokenize: wordsIn,
-  // The whole word is for a search that is half typed, and already longer than the stem.
+  // Also index the whole word, so that a partly typed query longer than the stem still matches.
   processTerm: word => [...new Set([word, stemmer(word)])],
   searchOptions: { processTerm: stemmer },
 })
 index.addAll(parts.map((part, id) => ({ ...part, id })))
 
-/** The parts that name a key, such as `Alt S`, or else have every word in any form, or a word that begins so; the best first. */
+/**
+ * The sections that mention a shortcut such as `Alt S`, or otherwise those that match every word by stem or prefix. Best
+ * matches come first.
+ */
 export function partsWith(words: string): ManualSection[] {
   const key = `\`${words
     .trim()
@@ -67,16 +70,16 @@ export function partsWith(words: string): ManualSection[] {
       boost: { title: 4, pageTitle: 2 },
       boostDocument(id) {
         const { page = '', words: text = '' } = parts[id] ?? {}
-        // The words of a screen stand in italics, alone or at the end of a path.
+        // UI labels appear in italics, alone or at the end of a menu path.
         const isLabel = queries.length > 1 && labelsIn(text).some(label => label.endsWith(stemsOf(asked)))
-        // A table's row that begins with a command or a flag defines it.
+        // A table row that starts with a command or flag is its definition.
         const isDefined = text.includes(`\n| \`${asked}`)
         // Most readers are cashiers.
         return (page.startsWith('counter/') ? 1.5 : 1) * (isLabel || isDefined ? 5 : 1)
       },
     },
   )
-  // The reference is for programmers, and must not crowd out what the staff looks for.
+  // The reference is for programmers, and must not crowd out results for staff.
   const definesCommand = (text: string) => asked.includes('-') && text.includes(`\n| \`${asked}\``)
   const isReference = (part: ManualSection) =>
     Number(part.page.startsWith('reference/') && !definesCommand(part.words))
@@ -93,7 +96,7 @@ function partsAskedAs(words: string): ManualSection[] {
     .flatMap(spot => parts.filter(({ page, place }) => page === spot.page && place === spot.place))
 }
 
-/** The part's first sentence, or row of a table, that has the most of the words. */
+/** The section's first sentence or table row that matches the most search words. */
 export function excerptOf({ words }: ManualSection, asked: string): string {
   const stems = wordsIn(asked).map(stemmer)
   const hits = (sentence: string) => stems.filter(stem => ` ${stemsOf(sentence)}`.includes(` ${stem}`)).length

@@ -4,7 +4,7 @@ import { Button } from '../../ui/button'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 
-/** Narrows a selection to one of its standing areas, whose places no map shows. */
+/** Narrows a selection to one of its standing areas, since standing places are not shown on the map. */
 export function AreaChoice(props: {
   inventory: PlannedInventory
   selected: readonly AreaPlace[]

@@ -17,7 +17,7 @@ const guests: Guest[] = ['Ada Lovelace', 'Jonas Öztürk', 'Mira Weiß'].map((na
   })),
 }))
 
-/** What the gallery answers about a recorded venue's holds and guests. */
+/** The gallery's canned responses for a recorded venue's holds and guest lists. */
 export function houseSeatsAnswers({ areas }: Inventory) {
   const holds = areas.flatMap(({ area: { areaId }, blocks = {} }) => {
     const [why] = Object.values(blocks)

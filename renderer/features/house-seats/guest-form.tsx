@@ -24,21 +24,21 @@ import { ReadGuests } from './read-guests'
 
 const text = laterText.guestListsText
 const keyOf = ({ why }: HouseSeatHold) => JSON.stringify(why)
-/** A place that comes back to a hold which is over stays in it for some seconds. */
+/** A place returned to an expired hold stays in it for a few seconds. */
 const isOver = ({ releaseAt }: HouseSeatHold['why']) => releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
 
-/** By performance, the hold that its last guests took. */
+/** The hold most recently used for guests, by performance. */
 const lastUsed = new Map<string, string>()
 
 interface GuestFormProps {
   event: EventSummary
   guestsSoFar: readonly Guest[]
-  /** Stands below the table of the pasted lines. It gets a single word that was typed, which may be a search. */
+  /** Rendered below the table of pasted lines. If the input is a single word, it is passed in as a possible search. */
   children(word: string): ReactNode
   onDone(): void
 }
 
-/** Takes a pasted list and the hold that its places come from, and shows how the list was read. */
+/** Accepts a pasted guest list and the hold to take places from, and previews the parsed list. */
 export function GuestForm({
   event: { eventId, name, blocked },
   guestsSoFar,
@@ -48,7 +48,8 @@ export function GuestForm({
   const { answer: list } = useRead(() => terminal.holds.list({ eventId }), blocked)
   const holds =
     list?.holds.filter(({ why }) => !isOver(why) && maySell(ruleOf(list.rules, why), 'manager')) ?? []
-  // The choice outlasts a list, and its hold: the next guests must not get somebody else's places unasked.
+  // The selection persists across lists, even once the hold is gone, so that the next guests never silently get places
+  // from another hold.
   const [from, setFrom] = useState(lastUsed.get(eventId))
   const [only, another] = holds
   if (from === undefined && only && !another) setFrom(keyOf(only))

@@ -33,7 +33,7 @@ import { GuestForm } from './guest-form'
 const text = laterText.guestListsText
 const tries = createTryIds()
 
-/** A performance's guests from A to Z. A manager adds and strikes names. */
+/** A performance's guest list in alphabetical order. A manager can add and remove names. */
 export function GuestsPage({ event }: { event: EventSummary }) {
   const { eventId, blocked } = event
   const isManager = mayCall('manager', useUser()?.role)
@@ -46,14 +46,14 @@ export function GuestsPage({ event }: { event: EventSummary }) {
   const [typed, setTyped] = useState('')
   const isWanted = useFigures(({ lists }) => lists?.some(list => list.eventId === eventId && list.waiting > 0))
   const pickUps = new Map(usePickUps(eventId).value?.rows.map(row => [row.orderId, row]))
-  /** What to do about a guest's printed tickets when they become invalid. */
+  /** Instructions for handling a guest's printed tickets when they become invalid. */
   function aboutPaper({ orderId, name }: Guest) {
     const { state, number = '' } = pickUps.get(orderId) ?? {}
     if (state === 'collected') return text.hasTickets(name)
     return state === 'printed' || state === 'outdated' ? text.hasEnvelope(name, number) : undefined
   }
   const [reminder, setReminder] = useState<string>()
-  /** A guest who got more places later has several orders. */
+  /** A guest who was given more places later has several orders. */
   const ordersOf = (guest: Guest) =>
     answer?.guests.filter(other => other.isFree && guestKey(other) === guestKey(guest)) ?? []
   const placesOf = (guest: Guest) => ordersOf(guest).flatMap(({ places }) => places)

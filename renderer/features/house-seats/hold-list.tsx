@@ -12,7 +12,7 @@ import { placesInWords } from './selection'
 
 const text = laterText.houseSeatsText
 
-/** A performance's holds. Choosing one selects its places. */
+/** A performance's holds. Clicking one selects its places. */
 export function HoldList(props: {
   inventory: PlannedInventory
   list: HouseSeatsOfEvent

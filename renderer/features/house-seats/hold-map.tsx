@@ -15,7 +15,7 @@ import { endInWords } from '../selling/seat-map/hold-end'
 import { SeatMap } from '../selling/seat-map/seat-map'
 import { placeOfSeat, withPlaces } from './selection'
 
-/** The counter's map, on which a click selects a seat and takes nothing. */
+/** The counter's map, except that a click selects a seat without claiming it. */
 export function HoldMap(props: {
   inventory: PlannedInventory
   selected: readonly AreaPlace[]
@@ -32,7 +32,7 @@ export function HoldMap(props: {
     const seatOffers = seatOffersOf(plan.zones, offers)
     return plan.zones.map(zone => zoneColour(seatOffers.findIndex(seatOffer => seatOffer.zones.includes(zone))))
   }, [plan, offers])
-  // Seats are held before their sale opens, so every zone counts as open.
+  // Seats can be held before they go on sale, so every zone is treated as open.
   useLayoutEffect(
     () =>
       board.update({

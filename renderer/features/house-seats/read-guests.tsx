@@ -7,11 +7,11 @@ import { laterText } from '../../ui/text/later'
 
 const text = laterText.guestListsText
 
-/** How each pasted line was read. Wrong lines come first, and a click on a line leads to it in the field. */
+/** Shows how each pasted line was parsed. Invalid lines come first, and clicking a line jumps to it in the field. */
 export function ReadGuests(props: {
   lines: readonly ReadLine[]
   listed: ReadonlyMap<string, Pick<Guest, 'name' | 'host' | 'places'>>
-  /** The `guestKey` of everybody on the waiting list. */
+  /** The `guestKey` of each person on the waiting list. */
   waiting: ReadonlySet<string>
   onLine(line: number): void
 }) {

@@ -3,7 +3,7 @@ import { useFigures } from '../waiting/figures'
 
 const text = laterText.houseSeatsText
 
-/** Asks before a release, and says who gets the places. */
+/** The confirmation text for a release, including who will get the places. */
 export function releaseQuestion(eventId: string, count: number): string {
   const { places, foyer } = useFigures.getState().lists?.find(list => list.eventId === eventId) ?? {}
   const wanted = foyer && Date.parse(foyer.from) <= Date.now() ? foyer.places : places

@@ -46,7 +46,7 @@ function problemsOf(rules: HoldRules): Record<string, string> {
   return problems
 }
 
-/** The venue's kinds of hold, one a row. */
+/** The venue's hold types, one per row. */
 export function RulesCard({ rules, onDone }: { rules: HoldRules; onDone(): void }) {
   const [seen] = useState(rules)
   const [wanted, setWanted] = useState(rules)

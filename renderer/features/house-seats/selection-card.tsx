@@ -43,23 +43,23 @@ export interface HouseSeatOutcome {
 interface SelectionCardProps {
   inventory: PlannedInventory
   selected: readonly AreaPlace[]
-  /** Those of them that the keys act on: as many as `part` says, or else all. */
+  /** The places that the shortcuts act on: the number given in `part`, or all of them. */
   places: readonly AreaPlace[]
   part: string
   onPart(typed: string): void
   onSelect(places: readonly AreaPlace[]): void
-  /** Seats that were typed too, but are not to be had in this performance. */
+  /** Seats that were also typed but are unavailable for this performance. */
   leftOut: readonly AreaPlace[]
-  /** The terms on which the places were held when they were selected; none for free places. */
+  /** The terms of the holds at the time the places were selected. Empty for available places. */
   terms: readonly BlockWhy[]
-  /** This card replaces the list, so it takes the focus from there. */
+  /** This card replaces the list, so it takes over the list's focus. */
   isFromList: boolean
   hasRun: boolean
   form: Ref<HTMLFormElement>
   onDone(outcome?: HouseSeatOutcome): void
 }
 
-/** What can be done with the selected places: free ones are held; held ones are sold, changed or released. */
+/** The actions for the selected places. Available places can be held; held places can be sold, changed or released. */
 export function SelectionCard({
   inventory,
   selected,
@@ -130,7 +130,7 @@ export function SelectionCard({
     return count > mostAtOnce ? text.notSold.tooMany(mostAtOnce) : text.notSold.noPrice
   }
   function sell() {
-    // The sale begins here, so that the counter keeps the zone of these seats.
+    // Start the sale here, so that the counter keeps the zone of these seats.
     enterEvent(eventId)
     sellBlocked(...tickets)
     navigate(counterPath(eventId))

@@ -22,7 +22,10 @@ export const placeOfSeat = (plan: SeatPlan, index: number): AreaPlace => ({
   slot: plan.slot[index] ?? 0,
 })
 
-/** A selection has free places or held ones, never both. Of `more`, it takes the free ones, and else the held ones. */
+/**
+ * A selection contains available places or held places, never both. Adds the available places in `more` or, if there are
+ * none, the held ones.
+ */
 export function withPlaces(
   inventory: PlannedInventory,
   selected: readonly AreaPlace[],
@@ -32,7 +35,7 @@ export function withPlaces(
   return fits ? slotsOf(rangesOf([...selected, ...more].filter(place => fits(inventory, place)))) : selected
 }
 
-/** So many of these places: the first that stand side by side in a row, or else simply the first. */
+/** Picks `count` of these places: the first adjacent run in a row, or otherwise simply the first ones. */
 export function partOf(plan: SeatPlan, places: readonly AreaPlace[], count: number): readonly AreaPlace[] {
   const seats = places.flatMap(place => seatAt(plan, place) ?? []).sort((a, b) => a - b)
   const first = seats.find((seat, n) => {
@@ -44,7 +47,7 @@ export function partOf(plan: SeatPlan, places: readonly AreaPlace[], count: numb
     : Array.from({ length: count }, (_, n) => placeOfSeat(plan, first + n))
 }
 
-/** `Stalls: row F, 9–12 · 4 × Floor`. Standing places are counted where there are other places too. */
+/** `Stalls: row F, 9–12 · 4 × Floor`. The number of standing places is shown if there are other places too. */
 export function placesInWords({ areas, plan }: PlannedInventory, places: readonly AreaPlace[]): string {
   return areas
     .flatMap(({ area }) => {
@@ -57,7 +60,7 @@ export function placesInWords({ areas, plan }: PlannedInventory, places: readonl
     .join(' · ')
 }
 
-/** The usual ticket for each of these places that is on sale. */
+/** The default ticket for each of these places that is on sale. */
 export function ticketsFor(inventory: PlannedInventory, places: readonly AreaPlace[]) {
   const { plan, event } = inventory
   const offers = offersOf(inventory, Date.now(), timeZoneNow()).filter(({ whyNot }) => !whyNot)

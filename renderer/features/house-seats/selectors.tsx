@@ -19,7 +19,7 @@ interface SelectorsProps {
   onSelect(places: readonly AreaPlace[], how?: { leftOut: readonly AreaPlace[] }): void
 }
 
-/** Selects without the map: seats by their names, and standing places by their number. */
+/** Selects places without the map: seats by name, and standing places by quantity. */
 export function Selectors(props: SelectorsProps) {
   const { inventory } = props
   const hasSeats = inventory.plan.count > 0
@@ -40,7 +40,7 @@ export function Selectors(props: SelectorsProps) {
   )
 }
 
-/** How many places of one standing area are selected. Anything but a number that fits selects none. */
+/** The number of places selected in one standing area. Invalid or out-of-range input selects none. */
 function StandingCount(props: SelectorsProps & PlannedInventory['areas'][number] & { autoFocus: boolean }) {
   const { inventory, selected, onSelect, area, states, autoFocus } = props
   const { areaId } = area
@@ -65,7 +65,7 @@ function StandingCount(props: SelectorsProps & PlannedInventory['areas'][number]
   )
 }
 
-/** The places that a selection takes of those that were typed, and a sentence about the others. */
+/** Splits the typed places into those that can be selected and a message about the rest. */
 function sortedOut(inventory: PlannedInventory, typed: readonly AreaPlace[]) {
   const others = typed.filter(place => !isFree(inventory, place))
   const taken = others.filter(place => !whyAt(inventory, place))

@@ -38,7 +38,7 @@ export function HouseSeatsSummary({
   const next = coming.filter(({ atMs }) => atMs === nextMs)
   const when = () =>
     `${timeOfDay(nextMs, timeZone)}${daysBetween(nowMs, nextMs, timeZone) === 0 ? '' : ` (${shortDay(nextMs, timeZone)})`}`
-  // Nobody has to ask for a camera's seat, or for a wheelchair place.
+  // Technical holds, such as camera positions, and wheelchair spaces need no owner.
   const unowned = placesIn(
     holds.filter(({ why }) => !why.holder && !['technical', 'access'].includes(ruledKindOf(why) ?? '')),
   )
@@ -58,7 +58,7 @@ export function HouseSeatsSummary({
   )
 }
 
-/** Guests take held places and give them back, so ordinary sales need no new read. */
+/** Guests only take and return held places, so ordinary sales do not require a reload. */
 export function GuestsSummary({ event: { eventId, blocked, status } }: { event: EventSummary }) {
   const nowMs = useNow(60_000)
   const { answer, state } = useRead(

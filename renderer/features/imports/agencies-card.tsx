@@ -19,7 +19,7 @@ import { saveStatement } from './statement'
 
 const text = importsText.agencies
 
-/** What each agency holds, has sold and owes. @param version changes with each import */
+/** Each agency's allocation, sales and amount owed. @param version changes with each import */
 export function AgenciesCard({ venue, version }: { venue: VenueTerms; version: string }) {
   const { answer, state, run } = useRead(() => terminal.imports.quotas({}), version)
   const step = useAction(async (work: () => Promise<unknown>) => void (await work().finally(run)))

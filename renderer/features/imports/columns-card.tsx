@@ -14,7 +14,7 @@ interface ColumnsCardProps {
   onSheet(name: string): void
 }
 
-/** What the file is a list of, and the field of each column that has anything in it. */
+/** Selects the file's record type and maps each non-empty column to a field. */
 export function ColumnsCard({ table, choices, onSheet }: ColumnsCardProps) {
   const { columns, setKind, setField } = choices
   const system = systemOf(table)

@@ -24,7 +24,7 @@ interface EarlierCardProps {
   onChanged(): void
 }
 
-/** The imports so far, the newest first, each with the button that takes it back. */
+/** Previous imports, newest first, each with an undo button. */
 export function EarlierCard({ imports, shops, onChanged }: EarlierCardProps) {
   const timeZone = useTimeZone()
   const [taken, setTaken] = useState<{ said: string; stay: Staying[]; isWhole: boolean }>()

@@ -2,7 +2,7 @@ import { csvFile, csvText } from '#shared/base/csv'
 import { localAt } from '#shared/base/local-time'
 import type { VenueTerms } from '#shared/imports/venue-terms'
 
-/** A list of tickets for the demo: for its last performance with seats, with a cancelled ticket and an unknown row. */
+/** A sample ticket list for the demo's last seated performance, including a cancelled ticket and an unknown row. */
 export function exampleFile({ performances, sections, timeZone }: VenueTerms): File {
   const {
     name = '',

@@ -23,7 +23,7 @@ import { differs, ProofSheet } from './proof-sheet'
 import { ShopTrial } from './shop-trial'
 import { type ImportPreviewOutcome, TrialView } from './trial-view'
 
-/** Takes a file and shows its trial. Without one, it lists the imports so far and the ways out. */
+/** Accepts a file and shows its import preview. Without a file, it lists previous imports and the export options. */
 export function ImportPage() {
   const { answer, state, run } = useRead(() => terminal.imports.list({}))
   const { brought, bring, isOver, forget } = useBroughtFile(opened, text.pasted)

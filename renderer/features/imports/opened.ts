@@ -7,15 +7,15 @@ import { shopLimits } from '#shared/imports/ticketcd'
 import { importsText as text } from '../../ui/text/later'
 import { bytesOf } from '../../ui/use-brought-file'
 
-/** A list has a `table`. A file that cannot come in has a `refusal`. */
+/** A parsed list has a `table`. A file that cannot be imported has a `refusal`. */
 export interface OpenedFile {
   name: string
-  /** Counts the files, so that the same one can be tried again. */
+  /** A sequence number, so that the same file can be retried. */
   n: number
   file: File
   table?: ImportTable
   isPlan?: boolean
-  /** TickETCD's data, as it is sent. */
+  /** A TickETCD data file, in the form in which it is sent. */
   shop?: string
   refusal?: string
 }

@@ -5,7 +5,7 @@ import { importsText } from '../../ui/text/later'
 import { useWaitingPlan } from '../halls/files/waiting-plan'
 import { hallsPath } from '../halls/paths'
 
-/** A plan has its trial in its hall, where it can be drawn. */
+/** A plan is previewed in its hall, where it can be drawn. */
 export function PlanOffer({ file }: { file: File }) {
   const [, navigate] = useLocation()
   function chooseHall() {

@@ -16,7 +16,7 @@ export const differs = ({ old, new: now }: ImportCheckRow): boolean =>
 const lacksTickets = ({ old, new: now, changedHere }: ImportCheckRow) =>
   old.tickets > now.tickets + changedHere.tickets
 
-/** Each performance's tickets in the file, beside those that the venue has of them. */
+/** Compares each performance's tickets in the file with those that the venue has imported. */
 export function ProofSheet({ rows }: { rows: readonly ImportCheckRow[] }) {
   if (rows.length === 0) return null
   function save() {

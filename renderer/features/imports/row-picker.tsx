@@ -5,16 +5,16 @@ import { importsText as text } from '../../ui/text/later'
 interface RowPickerProps {
   venue: VenueTerms
   areas: readonly VenueArea[]
-  /** The numbers of the seats that wait for a row. */
+  /** The numbers of the seats that still need a row. */
   seats: ReadonlySet<string>
   chosen: string
   onChoose(row: string): void
 }
 
-/** A larger plan is too small to click on here, and has only the list. */
+/** Larger plans are too small to click on at this size, so they only get the list. */
 const seatsAtMost = 3_000
 
-/** The plan's rows, for the mouse. Each marks where the file's seats would be; the list above it serves the keyboard. */
+/** A clickable view of the plan's rows, each marking where the file's seats would be. Keyboard users use the list above it. */
 export function RowPicker({ venue, areas, seats, chosen, onChoose }: RowPickerProps) {
   const rows = areas.flatMap(area =>
     (venue.sections[area.sectionId ?? ''] ?? []).map(row => ({ ...row, key: rowKey(area, row), area })),

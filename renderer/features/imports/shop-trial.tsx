@@ -19,7 +19,7 @@ const text = importsText.shop
 const order = importsText.questions['date-order']
 const shown = 20
 
-/** What a file of TickETCD's data would bring, and the button that brings it. */
+/** Previews a TickETCD data file, with a button to import it. */
 export function ShopTrial({ packed, onLeave }: { packed: string; onLeave(outcome?: ImportPreviewOutcome): void }) {
   const timeZone = useTimeZone()
   const [dates, setDates] = useState<keyof typeof order.answers>()

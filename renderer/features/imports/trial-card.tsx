@@ -22,13 +22,13 @@ const shown = { entries: 5, rejected: 50 }
 interface PreviewCardProps {
   understood: Understood
   venue: VenueTerms
-  /** Absent while the trial runs. */
+  /** Undefined while the preview is running. */
   verdicts: Verdicts | undefined
   rejected: readonly Rejection[]
   onAnswer(key: string, answer: string): void
 }
 
-/** What would come, what is unclear, and what cannot come. */
+/** Shows which rows would be imported, which need clarification and which are rejected. */
 export function TrialCard({ understood, venue, verdicts, rejected, onAnswer }: PreviewCardProps) {
   const { found, read, questions } = understood
   const { fates = [] } = verdicts ?? {}

@@ -19,7 +19,7 @@ import { useRun } from './use-run'
 
 export interface ImportPreviewOutcome {
   said: string
-  /** For tickets: what the venue has of the file, read after the import. */
+  /** For tickets: the comparison of the file with the venue's data, read after the import. */
   proof?: ImportCheckRow[] | undefined
 }
 
@@ -28,11 +28,11 @@ interface PreviewViewProps {
   table: ImportTable
   venue: VenueTerms
   onSheet(name: string): void
-  /** @param outcome absent if nothing was written */
+  /** @param outcome undefined if nothing was written */
   onLeave(outcome?: ImportPreviewOutcome): void
 }
 
-/** The words for an import that brings no row, and yet writes something. */
+/** The labels for an import that adds no rows but still writes something. */
 function asideOf(fates: readonly ImportOutcome[]) {
   const noted = countOf(fates, 'noted')
   if (writtenOf(fates) > 0) return undefined
@@ -40,7 +40,7 @@ function asideOf(fates: readonly ImportOutcome[]) {
   return noted > 0 ? { begin: text.beginNoted(noted), done: text.doneNoted(noted) } : undefined
 }
 
-/** A file's columns on the left, and on the right what it would bring. */
+/** Shows a file's columns on the left and the import preview on the right. */
 export function TrialView({ file, table, venue, onSheet, onLeave }: PreviewViewProps) {
   const fileName = nameWithSheet(file.name, table)
   const choices = useChoices(table, venue)
@@ -57,7 +57,7 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: PreviewViewP
   const arePerformances = understood?.found.kind === 'events'
   const coming = hasFailed ? rows : writtenOf(run?.verdicts?.fates ?? [])
   const aside = asideOf(run?.verdicts?.fates ?? [])
-  // Until the seller is known, the venue would judge the rows by a guess.
+  // Hide the verdicts until the seller is known, since they would be based on a guess.
   const verdicts = understood?.questions.some(question => question.id === 'seller' && question.isOpen)
     ? undefined
     : run?.verdicts
@@ -88,7 +88,7 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: PreviewViewP
             },
       )
   }
-  // The key may come before the trial has ended.
+  // The shortcut may be pressed before the preview has finished.
   const [isWanted, setWanted] = useState(false)
   useEffect(() => {
     if (!isWanted || (isClear && (run?.state.status ?? 'busy') === 'busy' && !isWriting)) return

@@ -14,13 +14,13 @@ const remembered = z.array(
   z.object({
     headings: z.string(),
     kind: z.enum(kinds),
-    /** A column that was empty has `null`: nobody has seen its match. */
+    /** `null` for a column that was empty, because the user has not reviewed its mapping. */
     match: z.array(z.string().nullable()),
     answers: z.record(z.string(), z.string()).default({}),
   }),
 )
 
-/** These answers say nothing about the next file. */
+/** These answers apply to one file only and are not remembered. */
 const ofOneFile =
   /^(final.*|sums|each-payment|just-past|early-time:\d+|new-performances|performance|same-code|noted-no|used-balance|range|run|struck|cut-digits|paid-in-full|named-limit|other-(day|time|name))$/
 
@@ -32,7 +32,10 @@ function earlier(): z.infer<typeof remembered> {
   }
 }
 
-/** What a manager says of a file. This computer remembers the columns and the answers for the next file with the same headings. */
+/**
+ * The manager's choices for a file. This computer remembers the column mapping and answers for the next file with the
+ * same headings.
+ */
 export function useChoices(table: ImportTable, { performances }: VenueTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
@@ -52,7 +55,7 @@ export function useChoices(table: ImportTable, { performances }: VenueTerms) {
     return kind && { kind, match: matchOf(table, kind) }
   })
   const [answers, setAnswers] = useState((): ImportAnswers => {
-    // The lists of several agencies may look alike. An answer that the question lacks leaves it open.
+    // Different agencies' lists may look alike. An answer that is not among the options leaves the question open.
     const hasSeveral = new Set(performances.flatMap(performance => performance.agencies)).size > 1
     return {
       ...last?.answers,
@@ -67,11 +70,11 @@ export function useChoices(table: ImportTable, { performances }: VenueTerms) {
     setField: (column: number, field: ColumnMapping[number]) =>
       setColumns(columns && { ...columns, match: columns.match.with(column, field) }),
     answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
-    /** @param comesAgain rows stay out, so the next file may be the same one, mended */
+    /** @param comesAgain some rows were left out, so the next file may be a corrected copy of this one */
     remember(comesAgain: boolean) {
       const lasting = {
         ...Object.fromEntries(Object.entries(answers).filter(([key]) => !ofOneFile.test(key))),
-        // Only the manager knows whether it is, so the question is open.
+        // Only the manager knows whether the next file is final, so leave the question open.
         ...(comesAgain && answers.final === 'yes' && { final: '?' }),
       }
       const others = earlier().filter(choice => choice.headings !== headings)

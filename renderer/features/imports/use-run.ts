@@ -9,12 +9,12 @@ interface ListImportRun {
   found: ImportEntries
   isTrial: boolean
   done: number
-  /** Once it has ended. */
+  /** Set once the run has finished. */
   verdicts?: Verdicts
   state: ActionState
 }
 
-/** Tries the entries whenever they change, and writes them when it is told to. Leaving the page stops either. */
+/** Runs a preview whenever the entries change, and imports them on request. Leaving the page cancels either. */
 export function useRun(found: ImportEntries | undefined, fileName: string) {
   const [run, setRun] = useState<ListImportRun>()
   const current = useRef<object>(undefined)

@@ -7,7 +7,7 @@ import { logsText as text } from '../../ui/text/later'
 
 const tones = { info: 'neutral', warn: 'warn', error: 'danger' } as const
 
-/** Lines of the logs. Their words are English in every language. */
+/** A table of log lines. The messages are always in English. */
 export function LogTable({ lines }: Pick<MergedLog, 'lines'>) {
   const timeZone = useTimeZone()
   return (

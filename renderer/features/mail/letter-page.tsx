@@ -14,7 +14,7 @@ import { usePageKeys } from '../../ui/use-page-keys'
 
 const text = mailText.outbox
 
-/** A message as its reader would get it, to be read or printed. */
+/** Shows an email as its recipient would see it, for reading or printing. */
 export function LetterPage({ message, onBack }: { message: MailRow; onBack(): void }) {
   const { about, mailId, order } = message
   const [answer, setAnswer] = useState<Awaited<ReturnType<typeof terminal.mail.letter>>>()

@@ -9,7 +9,7 @@ import { useDraft } from '../settings/parts/use-draft'
 
 const text = mailText.links
 
-/** The address under which emails link to the kiosk. */
+/** The base URL that emails use to link to the kiosk. */
 export function LinksCard() {
   const load = useRead(() => terminal.mail.server({}), 'mail')
   const { draft, isDirty, set, forget } = useDraft('mail-links', { url: load.answer?.publicAddress ?? '' })

@@ -13,7 +13,7 @@ const usualPorts: Record<'smtp' | 'imap', Record<Encryption, number>> = {
   imap: { starttls: 143, tls: 993, none: 143 },
 }
 
-/** A server as it was typed. */
+/** A server's settings as typed. */
 export interface TypedHost {
   host: string
   port: string
@@ -27,7 +27,7 @@ const hostFrom = ({ host, port, encryption }: TypedHost) => ({
   encryption,
 })
 
-/** The usual port follows the encryption. Any other stays. */
+/** A default port changes with the encryption setting. A custom port is kept. */
 export function withEncryption(kind: 'smtp' | 'imap', typed: TypedHost, encryption: Encryption): TypedHost {
   const isUsual = Number(typed.port) === usualPorts[kind][typed.encryption]
   return { ...typed, encryption, port: isUsual ? `${usualPorts[kind][encryption]}` : typed.port }
@@ -41,7 +41,7 @@ export function providerOf(host: string): Provider | undefined {
   return /\.(office365|outlook)\.com$/i.test(host) ? 'microsoft' : undefined
 }
 
-/** What choosing a provider fills in. */
+/** The values prefilled for each provider. */
 export const presets: Record<Provider, Partial<MailSettingsDraft>> = {
   other: {},
   gmail: {
@@ -72,7 +72,7 @@ export const draftOf = (server: MailServer | null) => ({
 })
 type MailSettingsDraft = ReturnType<typeof draftOf>
 
-/** `null` where no server is named. */
+/** Returns `null` if no server is specified. */
 export function serverFrom({
   smtp,
   imap,
@@ -100,7 +100,7 @@ export function needsPassword(draft: MailSettingsDraft, saved: MailServer | null
 
 export function problemsOf(draft: MailSettingsDraft, saved: MailServer | null): FormProblems {
   const server = serverFrom(draft)
-  // Choosing a provider must not remove the saved server unnoticed.
+  // Choosing a provider must not silently remove the saved server.
   if (!server)
     return ['other', draftOf(saved).provider].includes(draft.provider) ? {} : { smtpHost: text.wrongHost }
   const wrong = mailServer.safeParse(server).error?.issues.map(({ path }) => path.join('.')) ?? []

@@ -37,7 +37,7 @@ const encryptions = mailHost.shape.encryption.options.map(value => ({
   label: text.encryptions[value],
 }))
 
-/** The venue's mail server, and a test message to the sender's own address. */
+/** The venue's mail server settings, with an option to send a test message to the sender's own address. */
 export function MailServerCard() {
   const load = useRead(() => terminal.mail.server({}), 'mail')
   const { server: saved = null, passwordAt } = load.answer ?? {}

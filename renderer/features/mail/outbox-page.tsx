@@ -21,7 +21,7 @@ import { LetterPage } from './letter-page'
 const text = mailText.outbox
 const kinds: Partial<Record<string, string>> = text.kinds
 
-/** The venue's emails that have not arrived: those that need a look first, then those that wait. */
+/** The venue's undelivered emails: first those that need attention, then those still queued. */
 export function OutboxPage() {
   const outbox = useOutbox()
   const timeZone = useTimeZone()

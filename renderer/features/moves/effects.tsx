@@ -5,7 +5,7 @@ import { moveText } from '../../ui/text/later'
 
 const text = moveText.effects
 
-/** What stays and what changes, one sentence each. `moving` counts all guests who get another seat. */
+/** Summarises what stays and what changes, one sentence each. `moving` is the number of customers who get a different seat. */
 export function Effects({
   effects: { seats, tickets, blocks, standing, unsold },
   moving,

@@ -11,7 +11,7 @@ interface FrameProps {
   children: ReactNode
 }
 
-/** A page of a move. It takes the whole window, and prints without its controls. */
+/** The frame for a move page. It fills the window, and its controls are not printed. */
 export function Frame({ title, about, back, actions, children }: FrameProps) {
   return (
     <WidePage

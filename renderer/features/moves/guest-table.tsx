@@ -12,7 +12,7 @@ import { seatsText } from './words'
 const text = moveText.guests
 const titles = text.columns
 
-/** The moved guests by name and telephone, with their old and their new seats. */
+/** The reseated customers, with their names, phone numbers, and old and new seats. */
 export function GuestTable(props: { guests: readonly MovedCustomers[]; onPrint(guests: MovedCustomers): void }) {
   const columns: DataTableColumn<MovedCustomers>[] = [
     {

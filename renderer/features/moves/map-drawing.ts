@@ -7,14 +7,14 @@ import { isPlain, type SeatDrawing } from '../../seat-map/scene'
 import { cross, square, words } from '../../seat-map/shapes'
 import { planOf, seatAt } from '../../seat-plan/plan'
 
-/** How a seat looks, in the order of drawing. `old`, `offered` and `chosen` are those of the current party. */
+/** Seat styles, in drawing order. `old`, `offered` and `chosen` apply to the current party. */
 const looks = ['vanishes', 'left', 'free', 'taken', 'given', 'old', 'offered', 'chosen'] as const
 type MoveSeatStyle = (typeof looks)[number]
 
-/** The vanishing seats of an area are drawn as an area of their own. No id has this character. */
+/** An area's removed seats are drawn as a separate area. Real ids never contain this character. */
 const vanishing = (areaId: string) => `${areaId}*`
 
-/** Both plans as one. */
+/** Merges the old and new plans. */
 export function bothPlans({ sections, vanishing: gone, stages, fixtures, standing }: MoveDrawing) {
   const parsed = (json: string) => JSON.parse(json) as Section
   const areas = [
@@ -50,7 +50,7 @@ function inkOf({ surface, block, sold, danger, accent }: Palette, look: MoveSeat
   }[look]
 }
 
-/** Draws who leaves which seat, and where they go. The current party's proposals show their keys. */
+/** Draws the seats being vacated and their replacements. The current party's proposals show their shortcut keys. */
 export function moveDrawing(
   both: BothPlans,
   parties: readonly MoveParty[],
@@ -65,7 +65,7 @@ export function moveDrawing(
   for (const { proposals, chosen } of parties) show(proposals[chosen]?.seats, 'given')
   show(current?.seats, 'old')
   const offers = [...(current?.proposals.entries() ?? [])]
-  // A seat that the party keeps is in several proposals. It shows the chosen one.
+  // A seat that the party keeps appears in several proposals, so show the selected one.
   for (const [n, { seats }] of offers.sort(
     ([a], [b]) => Number(a === current?.chosen) - Number(b === current?.chosen),
   )) {

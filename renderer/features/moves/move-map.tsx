@@ -26,7 +26,7 @@ interface MoveMapParties {
   party: MoveParty | undefined
 }
 
-/** The new plan with the seats that vanish from the old one, to look at only. */
+/** A read-only map of the new plan, including the seats removed from the old one. */
 export function MoveMap({
   eventId,
   target: { plan },

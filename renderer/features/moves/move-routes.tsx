@@ -3,7 +3,7 @@ import { hallsPath } from '../halls/paths'
 import { PerformancePage } from './performance-page'
 import { RunPage } from './run-page'
 
-/** The performances that could move to a layout, and the move of one performance. */
+/** Routes for the list of performances that could move to a layout, and for moving one performance. */
 export function MoveRoutes() {
   return (
     <Switch>

@@ -20,16 +20,16 @@ interface MovedCustomersProps {
   isMoving: boolean
   guests: readonly Guests[]
   onChanged(): Promise<void>
-  /** What else is left to do after the move. */
+  /** Any other follow-up tasks after the move. */
   children: ReactNode
 }
 
 const ticketsOwed = (guests: readonly Guests[]) => guests.flatMap(owedOf).length
 
-/** Lists the moved guests with their telephone numbers, and prints their new tickets. */
+/** Lists the reseated customers with their phone numbers, and prints their new tickets. */
 export function MovedGuests({ eventId, planName, isMoving, guests, onChanged, children }: MovedCustomersProps) {
   const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
-  /** The guests whose tickets are about to be replaced. */
+  /** The customers whose tickets are about to be replaced. */
   const [asked, setAsked] = useState<readonly Guests[]>()
   const owing = guests.filter(one => owedOf(one).length > 0)
   const printed = guests.filter(one => one.owner.status === 'sold' && owedOf(one).length === 0)

@@ -3,7 +3,7 @@ import { movingIn } from './moving'
 
 const on = (...slots: number[]) => ({ seats: slots.map(slot => ({ areaId: 'stalls', slot })) })
 
-it('counts only the guests whose seat the chosen proposal changes', () => {
+it('counts only the customers whose seat changes under the selected proposal', () => {
   const party = { ...on(6, 7, 8), proposals: [on(6, 5, 4), on(20, 21, 22)] }
   expect([0, 1].map(chosen => movingIn([{ ...party, chosen }]))).toEqual([2, 3])
 })

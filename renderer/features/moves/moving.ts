@@ -1,6 +1,9 @@
 type SeatAssignment = { seats: readonly { areaId: string; slot: number }[] }
 
-/** How many guests the chosen proposals give another seat. A party that shifts along its row keeps some of its seats. */
+/**
+ * The number of customers who get a different seat under the selected proposals. A party that shifts along its row keeps
+ * some of its seats.
+ */
 export const movingIn = (
   parties: readonly (SeatAssignment & { proposals: readonly SeatAssignment[]; chosen: number })[],
 ): number =>

@@ -7,7 +7,7 @@ const placesOf = (eventId: string, tickets: MovedCustomers['tickets']) =>
 
 export const owedOf = ({ tickets }: MovedCustomers) => tickets.filter(({ isOwed }) => isOwed)
 
-/** Replaces the tickets that these guests have at home, order by order. A till with a printer prints the new ones. */
+/** Reissues the tickets that these customers already have, order by order. The new ones are printed if the till has a printer. */
 export async function reissue(eventId: string, guests: readonly MovedCustomers[]): Promise<void> {
   for (const one of guests) {
     const places = placesOf(eventId, owedOf(one))
@@ -15,7 +15,7 @@ export async function reissue(eventId: string, guests: readonly MovedCustomers[]
   }
 }
 
-/** Opens the moved tickets of these guests as one document. */
+/** Opens these customers' moved tickets as one document. */
 export async function openTickets(eventId: string, guests: readonly MovedCustomers[]): Promise<void> {
   const orders = guests.map(({ owner, tickets }) => ({
     orderId: owner.orderId,

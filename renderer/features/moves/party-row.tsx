@@ -11,13 +11,13 @@ import { seatsText } from './words'
 
 interface PartyRowProps {
   party: MoveParty
-  /** The number keys choose for this party, and the map shows its proposals. */
+  /** The number keys apply to this party, and the map shows its proposals. */
   isCurrent: boolean
   onCurrent(): void
   onChoose(index: number): void
 }
 
-/** One party: whose it is, where it sits, and its proposals. */
+/** One party's owner, current seats and proposals. */
 export function PartyRow({ party, isCurrent, onCurrent, onChoose }: PartyRowProps) {
   const { partyId, owner, seats, wheelchairs, proposals, chosen } = party
   const ref = useRef<HTMLDivElement>(null)

@@ -20,19 +20,19 @@ const againMs = 1_000
 
 interface PerformancePageProps {
   eventId: string
-  /** The layout to move to; by default the performance's own. */
+  /** The layout to move to. Defaults to the performance's current layout. */
   asked?: LayoutId | undefined
-  /** Shows the guests of earlier moves even if the performance's layout has a newer version. */
+  /** Shows the customers reseated by earlier moves, even if the performance's layout has a newer version. */
   stays?: boolean
 }
 
-/** One performance: the proposals for moving it to a plan, or, where it is on that plan, the guests who were moved. */
+/** Shows the proposals for moving a performance to a plan or, if it is already on that plan, the customers who were reseated. */
 export function PerformancePage({ eventId, asked, stays }: PerformancePageProps) {
   const halls = useHalls()
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   const { answer: performance, state, run: reread } = useRead(() => terminal.moves.guests({ eventId }))
-  /** What no ticket sells on the plan that the performance was last sent to. */
+  /** The zones without a ticket on the plan that the performance was last moved to. */
   const [sent, setSent] = useState<{ to: MoveTargetOption['plan']; unsold: readonly string[] }>()
   useEffect(() => {
     const timer = performance?.isMoving ? setTimeout(reread, againMs) : undefined

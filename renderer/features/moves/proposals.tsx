@@ -13,7 +13,7 @@ import { useKeys } from './use-keys'
 import { useProposals } from './use-proposals'
 import { obstacleSentence } from './words'
 
-/** What a move would change, and each party's proposals, beside the map. Enter accepts the chosen ones. */
+/** Shows the effects of a move and each party's proposals beside the map. Enter accepts the selected proposals. */
 export function Proposals(props: {
   eventId: string
   target: MoveTargetOption

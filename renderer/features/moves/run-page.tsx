@@ -20,7 +20,7 @@ import { needsNoChoice, useRun } from './use-run'
 
 const text = moveText.run
 
-/** The coming performances that could move to a layout's published version. */
+/** The upcoming performances that could move to a layout's published version. */
 export function RunPage(layout: LayoutId) {
   const halls = useHalls()
   const target = halls && targetsIn(halls).find(({ plan }) => isLayout(plan, layout))
@@ -39,14 +39,14 @@ function Run({ halls, target }: { halls: HallList; target: MoveTargetOption }) {
   const timeZone = useTimeZone()
   const [toggled, setToggled] = useState<ReadonlySet<string>>(new Set())
   const { candidates = [], owing = [] } = listed ?? {}
-  // A performance on another layout is there on purpose, so it is not ticked unless the manager does it.
+  // A performance on a different layout is presumably there on purpose, so it is unticked by default.
   const ticked = candidates.filter(
     one => needsNoChoice(one) && (!one.plan || isLayout(one.plan, target.plan)) !== toggled.has(one.eventId),
   )
   const toggle = (eventIds: readonly string[]) =>
     setToggled(new Set([...toggled, ...eventIds].filter(id => toggled.has(id) !== eventIds.includes(id))))
   const unsold = [...new Set(ticked.flatMap(({ effects }) => effects.unsold))]
-  // The first date of a run can give its new ticket to the others.
+  // List only the first date of each run, since its new ticket can be copied to the others.
   const unpriced = moved
     .filter(({ effects }) => effects.unsold.length > 0)
     .filter((one, n, all) => all.findIndex(({ name }) => name === one.name) === n)

@@ -19,12 +19,12 @@ interface RunTableProps {
   target: MoveTargetOption
   candidates: readonly MoveCandidate[]
   ticked: readonly MoveCandidate[]
-  /** Why a performance did not move, by its id. */
+  /** The error for each performance that could not be moved, by id. */
   failures: ReadonlyMap<string, unknown>
   onToggle(eventIds: readonly string[]): void
 }
 
-/** Each performance with what the move means for its guests. Those in which nobody loses a seat can be ticked. */
+/** Lists each performance and the move's effect on its customers. A performance can be ticked if no customer loses a seat. */
 export function RunTable({ halls, target, candidates, ticked, failures, onToggle }: RunTableProps) {
   const timeZone = useTimeZone()
   const when = ({ start }: MoveCandidate) => `${shortDay(start, timeZone)}, ${timeOfDay(start, timeZone)}`

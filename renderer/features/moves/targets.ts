@@ -33,9 +33,9 @@ export function planName({ halls }: HallList, plan: PlanVersionId | undefined): 
     : moveText.noPlan
 }
 
-/** The address of one performance's move. Without `to`, the page takes the performance's own layout. */
+/** The URL for moving one performance. Without `to`, the page uses the performance's current layout. */
 export const performancePath = (eventId: string, to?: LayoutId): string =>
   [`${hallsPath}/move/event/${eventId}`, ...(to ? [to.hallId, to.layoutId] : [])].join('/')
 
-/** The address of the list of a performance's moved guests. */
+/** The URL of the list of a performance's reseated customers. */
 export const guestsPath = (eventId: string): string => `${hallsPath}/move/guests/${eventId}`

@@ -5,7 +5,7 @@ import { moveText } from '../../ui/text/later'
 
 const text = moveText.effects
 
-/** After a move: names the zones that no ticket sells, and leads to the performance's prices. */
+/** After a move, lists the zones that no ticket covers and links to the performance's prices. */
 export function Unpriced({
   eventId,
   name,

@@ -16,14 +16,14 @@ function notePress(event: KeyboardEvent | PointerEvent): void {
   enterAt = isEnter ? event.timeStamp : Number.NEGATIVE_INFINITY
 }
 
-// The first press may come on the page before, where it follows the link to a move. So no hook can listen for it.
+// Listen globally rather than in a hook, because the first press may happen on the previous page, on the link to the
+// move.
 window.addEventListener('keydown', notePress, { capture: true })
 window.addEventListener('pointerdown', notePress, { capture: true })
 
 /**
- * Runs a page's action for a key, wherever the focus is, unless the focused control uses that key itself.
- * A key that is held down counts once, except an arrow. So does a double press of Enter, which
- * would otherwise accept proposals that nobody has read.
+ * Runs a page's action for a key, wherever the focus is, unless the focused control handles that key. Auto-repeat is
+ * ignored except for the arrow keys. A double press of Enter counts once, so that it cannot accept unread proposals.
  */
 export function useKeys(actions: ByChord<(() => unknown) | false>): void {
   useLayoutEffect(() => {

@@ -6,7 +6,7 @@ import { useAction } from '../../ui/use-action'
 import { useLatest } from '../../ui/use-latest'
 import type { MoveTargetOption } from './targets'
 
-/** While something keeps the performance from moving, the page asks again this often. */
+/** The polling interval while something is blocking the move. */
 const againMs = 2_000
 
 const choicesOf = (parties: readonly MoveParty[]): MoveChoices =>
@@ -15,7 +15,7 @@ const choicesOf = (parties: readonly MoveParty[]): MoveChoices =>
     seats: (proposals[chosen]?.seats ?? []).map(({ areaId, slot }) => ({ areaId, slot })),
   }))
 
-/** The proposals for one move, the manager's choices among them, and accepting those. */
+/** Loads the proposals for one move, tracks the manager's choices and submits them. */
 export function useProposals(
   eventId: string,
   { plan }: MoveTargetOption,
@@ -23,7 +23,8 @@ export function useProposals(
 ) {
   const [read] = useState(() => (choices: MoveChoices) => terminal.moves.preview({ eventId, plan, choices }))
   const { answer: preview, state, run: ask } = useLatest(read)
-  // A choice shows at once. The till's answer replaces it, with other proposals where the choice took their seats.
+  // A choice is shown optimistically. The till's response replaces it, with new proposals for any party whose seats it
+  // took.
   const [picked, setPicked] = useState<{ of: typeof preview; parties: MoveParty[] }>()
   const parties = (picked?.of === preview ? picked?.parties : preview?.parties) ?? []
   const [ids] = useState(createTryIds)
@@ -43,7 +44,7 @@ export function useProposals(
       void ask(choices)
       throw failure
     } finally {
-      // After a refusal too: another manager may have moved the performance.
+      // Reload even after a refusal, since another manager may have moved the performance.
       await onChanged(preview?.unsold ?? [])
     }
   })

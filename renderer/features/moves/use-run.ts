@@ -7,11 +7,11 @@ import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
 import type { MoveTargetOption } from './targets'
 
-/** Whether nobody loses a seat, and at most a sale in progress delays the move. */
+/** Whether no customer loses a seat and the only obstacle, if any, is a sale in progress. */
 export const needsNoChoice = ({ effects }: MoveCandidate): boolean =>
   effects.tickets.displaced === 0 && effects.obstacles.every(({ kind }) => kind === 'held')
 
-/** The performances that could move to `target`, and moving several of them, one after another. */
+/** Loads the performances that could move to `target`, and moves several of them in sequence. */
 export function useRun({ plan }: MoveTargetOption) {
   const { answer: listed, state: reading, run: reread } = useRead(() => terminal.moves.candidates({ plan }))
   const [moved, setMoved] = useState<readonly MoveCandidate[]>([])
@@ -21,7 +21,7 @@ export function useRun({ plan }: MoveTargetOption) {
     for (const performance of performances) {
       const { eventId } = performance
       try {
-        // A retry needs no id of its own: a performance that is on the plan already is refused.
+        // A retry can safely use a new id, because a performance that is already on the plan is refused.
         await terminal.moves.move({ operationId: newId(), eventId, plan, choices: [] })
         setMoved(before => [...before, performance])
       } catch (failure) {

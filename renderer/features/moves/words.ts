@@ -6,10 +6,10 @@ import { named, placeText } from '../../ui/text'
 import { refusalSentence } from '../../ui/text/failures'
 import { moveText } from '../../ui/text/later'
 
-/** Of a longer row of seats, only the ends are named. */
+/** For longer runs of seats, only the first and last are named. */
 const namedAtMost = 6
 
-/** Places in few words: `Stalls, Row F, seats 9, 10 · Row G, seat 1`. The area is left out if it is `within`. */
+/** A short description of places: `Stalls, Row F, seats 9, 10 · Row G, seat 1`. The area is omitted if it equals `within`. */
 export function seatsText(
   places: readonly NamedPlace[],
   { within, inLines = false }: { within?: string | undefined; inLines?: boolean } = {},

@@ -9,7 +9,7 @@ import { notificationsText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
 
-/** The address to which the user's own notifications go. */
+/** The email address for the user's own notifications. */
 export function AddressForm() {
   const [saved, setSaved] = useState<string>()
   const [typed, setTyped] = useState<string>()

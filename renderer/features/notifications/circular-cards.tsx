@@ -9,7 +9,7 @@ import { Block } from '../mail/letter-page'
 
 const text = laterText.circularText
 
-/** The letter as a guest will read it. */
+/** The email as a customer will see it. */
 export function Preview({
   blank,
   draft,
@@ -29,7 +29,7 @@ export function Preview({
   )
 }
 
-/** Whom to call instead. Orders that name nobody are only counted. */
+/** The customers to phone instead. Anonymous orders are only counted. */
 export function Unreached({ orders }: { orders: Readership['unreached'] }) {
   const known = orders.filter(({ name, phone }) => name || phone)
   if (orders.length === 0) return null

@@ -26,7 +26,7 @@ const text = laterText.circularText
 const blank = () => ({ subject: '', text: '' })
 type CircularDraft = ReturnType<typeof blank>
 
-/** A manager writes to all guests of a performance. */
+/** Lets a manager email all customers of a performance. */
 export function CircularPage() {
   const { eventId } = useParams<{ eventId: string }>()
   const timeZone = useTimeZone()
@@ -64,7 +64,7 @@ function Writing({ readership, onSent }: { readership: Readership; onSent(): Pro
     hasServer,
   } = readership
   const { draft, setDraft, clear } = useKeptDraft(`circular ${eventId}`, blank)
-  // The same words keep their id, so a second try after a lost answer sends nothing twice.
+  // The id stays the same while the text is unchanged, so a retry after a lost response sends no duplicates.
   const [operationId, setOperationId] = useState(newId)
   const isSent = readership.earlier.some(({ circularId }) => circularId === operationId)
   const sending = useAction(async () => {

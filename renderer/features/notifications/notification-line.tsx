@@ -8,10 +8,10 @@ import { language } from '../../ui/text/language'
 import { useNow } from '../../ui/use-now'
 
 const hourMs = 3_600_000
-/** What happened before somebody's day began is only in the list. */
+/** Notifications from before the user's working day appear only in the list. */
 const shownForMs = 12 * hourMs
 
-/** Neither Tab nor a click brings the focus here: the next key belongs to the sale. */
+/** Not focusable by Tab or click, so that the next key press still goes to the sale. */
 const unfocused = {
   type: 'button',
   tabIndex: -1,
@@ -19,8 +19,8 @@ const unfocused = {
 } as const
 
 /**
- * The newest unread notification, as one line over the venue's name; in a narrow window, along the top edge. It moves
- * nothing, and keeps away from the sale.
+ * Shows the newest unread notification as one line over the venue's name, or along the top edge in a narrow window. It
+ * causes no layout shift and does not cover the sale.
  */
 export function NotificationLine() {
   useEffect(() => followInbox(language), [])

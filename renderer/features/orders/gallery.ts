@@ -10,7 +10,7 @@ function unpaid({ answers }: Recording) {
   Object.assign(order, { customerName: 'Tansey', settledAt: undefined, receipt: undefined })
 }
 
-/** The same order, as an agency sold it and a later file changed it. */
+/** The same order, as if sold by an agency and changed by a later import. */
 function imported({ answers }: Recording) {
   const { order } = answers['orders.view'].value
   const moved = order.lines.slice(0, 1).map(to => ({ from: { ...to, placeLabel: 'Row B, seat 2' }, to }))

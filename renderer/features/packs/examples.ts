@@ -2,7 +2,7 @@ import { usualPackRules } from '#shared/packs/pack'
 
 const tills = ['T01', 'T02'].map(name => ({ terminalId: name, name }))
 
-/** What the gallery answers. */
+/** The gallery's canned responses. */
 export const packAnswers = {
   'packs.state': { rules: usualPackRules, tills, windows: [] },
   'packs.blanks': { blanks: [] },

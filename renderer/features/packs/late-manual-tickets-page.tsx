@@ -9,7 +9,7 @@ import { eventsText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
 import { ManualTicketsCard } from './manual-tickets-card'
 
-/** The blanks of a performance that is no longer on Tonight. */
+/** The manual tickets for a performance that is no longer listed in Front of house. */
 export function LateManualTicketsPage() {
   const eventId = decodedPart(useParams<{ eventId: string }>().eventId)
   const inventory = useInventory()

@@ -12,7 +12,7 @@ const offersIn = (...areas: string[]) =>
     })),
   )
 
-it('gives another seat its usual price', () => {
+it('resets to the default price when the seat changes', () => {
   const child = { ...empty, seat: 'Q 5', typedPrice: 'child' }
   const sums = [child, withSeat(child, 'Q 6')].map(
     draft => narrowed(offersIn('Stalls'), 'EUR', draft).meant?.totalMinor,
@@ -20,7 +20,7 @@ it('gives another seat its usual price', () => {
   expect(sums).toEqual([9_00, 18_00])
 })
 
-it('finds a section by any of its words, and does not guess between two', () => {
+it('finds a section by any word in its name, and does not guess between two matches', () => {
   const offers = offersIn('Stalls left', 'Stalls right')
   const found = ['right', 'stalls l', 'stalls'].map(
     typedArea => narrowed(offers, 'EUR', { ...empty, typedArea }).meant?.areaName,
@@ -33,7 +33,7 @@ it('finds a section by any of its words, and does not guess between two', () => 
   ).toEqual([false, true])
 })
 
-it('means no price while the text in the only section’s field names no section', () => {
+it('selects no price while the section field matches nothing, even if there is only one section', () => {
   const sums = ['child', '9', 'stalls'].map(
     typedArea => narrowed(offersIn('Stalls'), 'EUR', { ...empty, typedArea }).meant?.totalMinor,
   )

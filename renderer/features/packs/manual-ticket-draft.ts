@@ -9,10 +9,13 @@ type ManualTicketDraft = typeof empty
 export const keyOf = ({ choice }: ManualTicketOffer) =>
   `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
-/** Section and price belong to the seat that they were chosen for. */
+/** Changing the seat resets the section and price. */
 export const withSeat = ({ number }: ManualTicketDraft, seat: string): ManualTicketDraft => ({ ...empty, number, seat })
 
-/** The areas that have the typed place, the prices in the chosen or only one, and the typed, chosen or first of these. */
+/**
+ * Narrows the offers to the areas containing the typed place, the prices in the selected (or only) area, and the typed,
+ * selected or first price.
+ */
 export function narrowed(
   offers: readonly ManualTicketOffer[],
   currency: string,
@@ -20,7 +23,7 @@ export function narrowed(
 ) {
   const areas = new Map(offers.map(offer => [offer.choice.areaId, offer.areaName]))
   const fitting = [...areas].filter(([, name]) => seeker(typedArea)(searchText(named(name))))
-  // The section with the typed name, or else the only one that has the typed words.
+  // The section with exactly the typed name, or otherwise the only one containing the typed words.
   const typed = fitting.find(([, name]) => fitting.length === 1 || folded(named(name)) === folded(typedArea))
   const areaId = typedArea ? typed?.[0] : area
   const prices = offers.filter(offer => (areas.size === 1 && !typedArea) || offer.choice.areaId === areaId)

@@ -41,7 +41,7 @@ export function ManualTicketForm({
   const ask = useCallback(() => terminal.packs.offers({ eventId, seat }), [eventId, seat])
   const offers = useAnswer(ask).answer?.offers ?? []
   const { areas, prices, meant } = narrowed(offers, currency, draft)
-  /** The order of each blank whose outcome is not known, so that another try is the same booking. */
+  /** The order id of each manual ticket whose outcome is unknown, so that a retry is idempotent. */
   const unanswered = useRef(new Map<number, string>()).current
   const windows = usePackState(eventId)?.windows ?? []
   const terminalId = useTerminal(state => state.welcome?.terminalId)
@@ -49,14 +49,14 @@ export function ManualTicketForm({
     windows.find(
       window => window.terminalId !== terminalId && window.firstBlank <= manualTicket && manualTicket <= window.lastBlank,
     )?.name
-  /** The other windows whose blanks the user has chosen to type in here. */
+  /** The other box office windows whose manual tickets the user has agreed to enter here. */
   const trusted = useRef(new Set<string>()).current
   const edit = (field: keyof typeof empty) => (value: string) =>
     setDraft(before => ({ ...before, [field]: value }))
   const fieldOf = (name: keyof typeof empty) => root.current?.querySelector<HTMLElement>(`[name=${name}]`)
-  /** After a message, or after `Tab`, typing begins anew. */
+  /** Typing starts over after a message or `Tab`. */
   const isBegun = useRef(false)
-  /** What is typed next replaces what the field has. */
+  /** Focuses a field and selects its contents, so that typing replaces them. */
   function goTo(name: keyof typeof empty): void {
     const field = fieldOf(name)
     field?.focus()
@@ -72,7 +72,7 @@ export function ManualTicketForm({
     async (method: 'cash' | 'card', paidMinor?: number, isSumMeant?: boolean): Promise<void> => {
       setSaid(undefined)
       if (!/^[1-9]\d{0,4}$/.test(number.trim())) return tell('warn', text.noNumber, 'number')
-      // Enter may come before the offers for the last letter.
+      // Enter may be pressed before the offers for the last keystroke have loaded.
       const now = (await ask()).offers
       const fitting = narrowed(now, currency, draft)
       const [usual] = fitting.prices
@@ -98,7 +98,7 @@ export function ManualTicketForm({
           text.askOtherWindow(manualTicket, other),
           () => trusted.add(other) && run(method, paidMinor),
         )
-      // A void has handed no money back, so the drawer still has the first sum.
+      // The void refunded no money, so the drawer still holds the original amount.
       const voided = entered.find(ticket => ticket.blank === manualTicket && ticket.state === 'void')
       const sum = formatMoney(offer.totalMinor, currency)
       if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
@@ -112,7 +112,7 @@ export function ManualTicketForm({
         .enter({ eventId, orderId, blank: manualTicket, choice: offer.choice, method, paidMinor })
         .catch((failure: unknown) => {
           if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(manualTicket)
-          // What is typed next is another blank.
+          // The next input will be for a different manual ticket.
           if (isRefusal(failure, 'BLANK_ENTERED')) setDraft({ ...empty, number })
           root.current?.querySelector('input')?.select()
           throw failure
@@ -130,7 +130,7 @@ export function ManualTicketForm({
     F9: (): void => book('card'),
   })
 
-  /** A list itself would find a price only by its currency's sign, and a section only by its first word. */
+  /** Native type-ahead would match a price only from its currency symbol, and a section only from its first word. */
   function typeInto(field: 'typedArea' | 'typedPrice', event: KeyboardEvent) {
     if (event.key === 'Tab') isBegun.current = false
     const isErasing = event.key === 'Backspace'

@@ -45,7 +45,7 @@ const columnsIn = (currency: string): DataTableColumn<EnteredManualTicket>[] => 
   { id: 'price', title: text.price, align: 'end', cell: ticket => formatMoney(ticket.totalMinor, currency) },
 ]
 
-/** The form for blanks, over those that are typed in. Clashes come first. */
+/** The form for manual tickets, above the list of those already entered. Double sales are listed first. */
 export function ManualTicketsCard({ event }: { event: Pick<EventSummary, 'eventId' | 'currency'> }) {
   const { value, failure } = useManualTickets(event.eventId)
   const rows =

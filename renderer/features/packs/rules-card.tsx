@@ -12,7 +12,7 @@ const text = laterText.packsText.rules
 const optionsOf = (numbers: number[], label: (n: number) => string) =>
   [...new Set(numbers)].map(n => ({ value: String(n), label: label(n) }))
 
-/** The venue's rules for packs. Each change is saved at once. */
+/** The venue's offline pack settings. Each change is saved immediately. */
 export function RulesCard({ pack: { rules, tills } }: { pack: OfflinePackState }) {
   const { minutesBefore, blanks: manualTickets, prints, notWindows } = rules
   const { state, run } = useAction(

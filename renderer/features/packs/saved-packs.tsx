@@ -13,13 +13,13 @@ const ask = () => terminal.standstill.packs()
 export const openPack = (eventId: string): Promise<void> =>
   terminal.standstill.pack({ eventId }).then(showDocument)
 
-/** The line of a banner that points to the packs, if this till has any. */
+/** A banner line that points to this till's offline packs, if it has any. */
 export function PackHint() {
   const packs = useAnswer(ask).answer?.packs ?? []
   return packs.length > 0 && <p className="text-ink text-label">{text.meanwhile}</p>
 }
 
-/** Offers the packs on this till's disk while the system is down, with or without a sign-in. */
+/** Offers the offline packs on this till's disk while the system is down, whether or not a user is signed in. */
 export function SavedPacks() {
   const packs = useAnswer(ask).answer?.packs ?? []
   const { state, busy, run } = useAction(openPack)

@@ -16,7 +16,7 @@ export const useManualTickets = (eventId: string) => useStates(openManualTickets
 
 export const usePackState = (eventId: string) => useStates(openState, eventId).value
 
-/** This till's pack, and its state in a few words. */
+/** This till's offline pack, and a short description of its state. */
 export function usePack(event: EventSummary) {
   const pack = usePackState(event.eventId)
   const now = useNow(30_000)

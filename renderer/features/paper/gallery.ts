@@ -14,7 +14,7 @@ const systemPrinter: PrinterView['systemPrinter'] = {
   printsReceipt: true,
 }
 
-/** A Windows till. Unless `printers` says otherwise, it prints tickets on stock and receipts on a roll, both as pages. */
+/** A Windows till. Unless overridden by `printers`, it prints tickets on ticket stock and receipts on a roll, both as pages. */
 function desk(
   state: PrinterView['state'],
   jobs: PrintStatus['jobs'] = [],

@@ -21,7 +21,7 @@ import { SystemFields } from './printers/system-fields'
 const text = settingsText.printer
 const kinds = ['none', 'queue', 'network', 'device', 'system'] as const
 
-/** What the printers can do by themselves. */
+/** The automatic actions that the configured printers support. */
 function switchesOf(draft: PrinterDraft) {
   if (draft.kind === 'none') return []
   if (rollKindOf(draft)) return ['printsTickets', 'printsReceipt', 'opensDrawer'] as const
@@ -30,7 +30,7 @@ function switchesOf(draft: PrinterDraft) {
     : (['printsTickets', 'printsReceipt'] as const)
 }
 
-/** Which printer has a problem, and what to do about it. A problem without a queue's name is the roll printer's. */
+/** Which printer has a problem, and how to fix it. A problem with no queue name refers to the roll printer. */
 function troubleOf(now: PrinterView) {
   const { state, name, system, settings } = now
   const port = name ? undefined : portOf(now)
@@ -41,7 +41,7 @@ function troubleOf(now: PrinterView) {
   return advice ? { title: name ?? port ?? host ?? '', advice } : undefined
 }
 
-/** Sets this till's printers, and what they print automatically after a sale. */
+/** Configures this till's printers and what they print automatically after a sale. */
 export function PrinterCard({ isAboveTestTicket = false }) {
   const paper = usePaper()
   const now = paper.known ? paper.printer : undefined

@@ -16,8 +16,8 @@ const job = (more: Partial<PrintJobStatus> = {}): PrintJobStatus => ({
   ...more,
 })
 
-describe('what the counter tells of printing', () => {
-  it('is the last sale’s, while nothing needs somebody', () => {
+describe('the print status at the counter', () => {
+  it('shows the last sale’s job unless another needs attention', () => {
     const last = job({ orderId: 'last' })
     expect(shownJob([job(), last], 'last')).toBe(last)
     expect(shownJob([job()], 'last')).toBeUndefined()
@@ -25,7 +25,7 @@ describe('what the counter tells of printing', () => {
     expect(shownJob([last, off], 'last')).toBe(off)
   })
 
-  it('is all that did not come out at once, and what nobody is sure of by itself', () => {
+  it('retries all failed jobs together, but an uncertain job on its own', () => {
     const failed = [job({ jobId: 'a', state: 'failed' }), job({ jobId: 'b', state: 'failed' })]
     const unsure = job({ jobId: 'c', state: 'unsure' })
     const jobs = [...failed, unsure, job()]
@@ -34,7 +34,7 @@ describe('what the counter tells of printing', () => {
     expect(printedTogether(job({ state: 'printing', problem: 'out-of-paper' }), jobs)).toEqual([])
   })
 
-  it('says what came out, and what somebody has to look at', () => {
+  it('reports what was printed and what needs checking', () => {
     expect(printingText.title(job())).toBe('2 tickets printed · T01-000007')
     expect(printingText.title(job({ state: 'printing', printed: 1 }))).toBe('Printing 2 of 2 · T01-000007')
     expect(printingText.title(job({ state: 'unsure', printed: 1 }))).toBe(

@@ -1,24 +1,24 @@
 import type { PrintJobStatus } from '#shared/paper/contract'
 
-/** Whether somebody has to do something about a job. */
+/** Whether a job needs the user's attention. */
 export const needsHelp = ({ state, problem }: PrintJobStatus): boolean =>
   state === 'unsure' || state === 'failed' || (state !== 'printed' && problem !== undefined)
 
-/** Whether the cashier can retry the job now. A job in progress continues by itself. */
+/** Whether the cashier can retry the job now. A job in progress resumes automatically. */
 export const mayPrint = ({ state }: PrintJobStatus): boolean => state === 'unsure' || state === 'failed'
 
 const isFailedSale = ({ state, drawerPaper }: PrintJobStatus) => state === 'failed' && !drawerPaper
 
-/** The jobs that one press retries: all failed sales together, but an unsure job or a paper of the drawer alone. */
+/** The jobs that one press retries. Failed sales are retried together; an uncertain job or a drawer document is retried alone. */
 export const printedTogether = (job: PrintJobStatus, jobs: readonly PrintJobStatus[]): PrintJobStatus[] =>
   isFailedSale(job) ? jobs.filter(isFailedSale) : mayPrint(job) ? [job] : []
 
-/** The job that the counter shows: the newest that needs attention, else the last sale's. */
+/** The job shown at the counter: the newest that needs attention, or otherwise the last sale's. */
 export function shownJob(jobs: readonly PrintJobStatus[], lastOrderId: string | undefined): PrintJobStatus | undefined {
   return jobs.find(needsHelp) ?? jobs.find(({ orderId }) => orderId === lastOrderId)
 }
 
-/** The numbers of the other orders whose papers wait for their turn, the newest first. */
+/** The numbers of the other orders in the print queue, newest first. */
 export function waitingBehind(job: PrintJobStatus, jobs: readonly PrintJobStatus[]): string[] {
   const waiting = jobs.filter(job => job.state === 'waiting' && !needsHelp(job) && !job.drawerPaper)
   return [...new Set(waiting.map(({ number }) => number))].filter(number => number !== job.number)

@@ -18,7 +18,7 @@ const text = settingsText.ticketKeys
 
 type TicketKeyRow = TicketKeysOf['keys'][number]
 
-/** Lists the tills' ticket-signing keys. An admin revokes a stolen computer's key here. */
+/** Lists the tills' ticket-signing keys. An admin can revoke a stolen computer's key here. */
 export function TicketKeysCard() {
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   const read = useRead(() => terminal.paper.ticketKeys({}), changedAt)

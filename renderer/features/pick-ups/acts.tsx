@@ -29,10 +29,13 @@ export const nameOf = ({ name, number }: Collection): string => (name ? surnameF
 export const goodsOf = ({ goods = [] }: Collection): string =>
   goods.map(item => `${item.count} × ${goodsName(item)}`).join(', ')
 
-/** Hand-outs without an answer, by order. Another try must not be told that the tickets are gone. */
+/**
+ * The ids of hand-outs that got no response, by order. A retry reuses the id, so that it does not report the tickets as
+ * already collected.
+ */
 const unanswered = new Map<string, string>()
 
-/** @param others how many more orders wait under the same name */
+/** @param others the number of other orders awaiting collection under the same name */
 export async function handOut(row: Collection, others = 0): Promise<CollectionNotice> {
   const { orderId, state } = row
   if (state === 'delivered')
@@ -103,12 +106,12 @@ export async function release(row: Collection): Promise<CollectionNotice> {
 
 export type CollectionAction = () => Promise<CollectionNotice | undefined>
 
-/** How long keys wait for the list to show an act, which may have changed nothing in it. */
+/** The longest that key presses wait for the list to reflect an action, which may not change it at all. */
 const showsWithinMs = 1000
 
 /**
- * Runs one act at a time. The next keys wait until `shown` has changed, because a row's keys follow from its state.
- * `outcome` says what became of the last act.
+ * Runs one action at a time. Further key presses wait until `shown` changes, because a row's shortcuts depend on its
+ * state. `outcome` is the result of the last action.
  */
 export function useActs(shown: unknown) {
   const [said, setSaid] = useState<CollectionNotice>()

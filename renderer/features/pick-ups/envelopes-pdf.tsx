@@ -12,10 +12,16 @@ import { useAction } from '../../ui/use-action'
 
 const text = laterText.pickUpsText
 
-/** By event, what its last PDF had. The cashier may serve somebody on another screen while that prints. */
+/**
+ * The contents of each event's last PDF. Stored globally, because the cashier may serve a customer on another screen
+ * while it prints.
+ */
 const useOpened = create<Record<string, EnvelopesInPdf>>(() => ({}))
 
-/** The button for the PDF, and the question whether it was printed. Both can take long, so no key waits for them. */
+/**
+ * The PDF button, and the prompt asking whether the PDF was printed. Both can take a long time, so they do not block key
+ * presses.
+ */
 export function useEnvelopesPdf(eventId: string) {
   const envelopes = useOpened(all => all[eventId]) ?? []
   const forget = () => useOpened.setState({ [eventId]: [] })

@@ -28,5 +28,5 @@ const rows = people.map(
   }),
 )
 
-/** What the gallery answers. */
+/** The gallery's canned responses. */
 export const pickUpAnswers = { 'pickUps.list': { rows, isPrinting: false }, 'pickUps.ofOrder': {} }

@@ -16,7 +16,7 @@ import { StateTag } from './state-tag'
 const text = laterText.pickUpsText
 const open = (orderId: string, signal: AbortSignal) => terminal.pickUps.ofOrder({ orderId }, { signal })
 
-/** On a paid order's page: hands its tickets out, or leaves them for collection. */
+/** Shown on a paid order's page. Hands out its tickets, or leaves them for collection. */
 export function OrderLine() {
   const { value, failure } = useStates(open, decodedPart(useParams<{ orderId: string }>().orderId))
   const { run, outcome } = useActs(value)

@@ -25,7 +25,10 @@ interface OtherOrdersProps {
   onName(name: string): void
 }
 
-/** For a guest who is not on the list: their orders that were released or given back, or are for another performance, and names that sound alike. */
+/**
+ * For a customer who is not on the list, shows similar-sounding names and any of their orders that were released,
+ * refunded or are for another performance.
+ */
 export function OtherOrders({ eventId, typed, alike, onName }: OtherOrdersProps) {
   const timeZone = useTimeZone()
   const { answer } = useRead(() => find(typed), typed)

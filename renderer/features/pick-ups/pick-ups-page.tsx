@@ -55,7 +55,7 @@ export function PickUpsPage({ event }: { event: EventSummary }) {
 
 const isPickUp = ({ state }: Collection) => state !== 'delivered'
 
-/** Those who are still awaited come first. Only a search shows those who got their tickets in another way. */
+/** Customers who have yet to collect come first. Those who received their tickets another way appear only in search results. */
 function rowsFor(all: readonly Collection[], typed: string): Collection[] {
   const [fits, isSeat] = [seeker(typed), seeksSeat(typed)]
   const named = all.filter(row =>
@@ -73,7 +73,7 @@ function rowsFor(all: readonly Collection[], typed: string): Collection[] {
   return [...rows.filter(isAwaited), ...rows.filter(row => !isAwaited(row))]
 }
 
-/** Guests give their surnames, so those that fit come first. */
+/** Customers give their surnames, so surname matches come first. */
 function namesLike(all: readonly Collection[], typed: string): string[] {
   const names = new Set(all.flatMap(({ name }) => (name && soundsLike(typed, name) ? name : [])))
   const bySurname = (name: string) => Number(soundsLike(typed, firstAndLast(name).last))
@@ -83,9 +83,10 @@ function namesLike(all: readonly Collection[], typed: string): string[] {
 function List({ event, list }: { event: EventSummary; list: CollectionList }) {
   const [, navigate] = useLocation()
   const [typed, setTyped] = useState('')
-  // The id of an order, or the username of a wish that may get one. So no key meets another guest when the list changes.
+  // The id of an order, or the username on a waiting-list entry that may become one. Tracking by id stops a key press
+  // from hitting another customer when the list changes.
   const [chosenId, setChosenId] = useState<string>()
-  // One Enter too many must not say that somebody else has fetched the tickets.
+  // An extra Enter must not report that the tickets were collected by someone else.
   const [handedOut, setHandedOut] = useState<string>()
   const acts = useActs(list)
   const pdf = useEnvelopesPdf(event.eventId)
@@ -110,7 +111,7 @@ function List({ event, list }: { event: EventSummary; list: CollectionList }) {
   }
   const move = (step: number) =>
     setChosenId((rows[chosen ? rows.indexOf(chosen) + step : 0] ?? chosen)?.orderId)
-  /** The next guest's name replaces this one's. */
+  /** Select the text so that the next customer's name replaces it. */
   function run(act: CollectionAction) {
     field.current?.focus()
     field.current?.select()
@@ -129,7 +130,7 @@ function List({ event, list }: { event: EventSummary; list: CollectionList }) {
     }
   }
   const isAsking = useIsAnswerKey('Alt+Y')
-  // After a question, too, the next guest's name replaces this one's.
+  // Do the same after a confirmation prompt, so that the next customer's name replaces this one.
   useEffect(() => void (isAsking && field.current?.select()), [isAsking])
   const root = useOwnKeys<HTMLDivElement>({
     Enter: serve,
@@ -211,7 +212,7 @@ function RowActs({
     doubt || (isWanted && !row.isOfHold && !isOverdue(row, Date.now()) && text.othersWait(nameOf(row)))
   const passOn = () =>
     confirmIfNeeded(doubt || waitingText.askPassOn(row.name ?? row.number), () => run(() => release(row)))
-  // It is the key that releases any other reservation.
+  // The same shortcut that releases any other reservation.
   usePageKeys({ 'Alt+L': entry && passOn }, { keepsFocus: true })
   return (
     <>

@@ -14,7 +14,7 @@ const columns =
   'grid grid-cols-[minmax(0,3fr)_minmax(0,3fr)_minmax(0,2.5fr)_6rem] items-center gap-x-3 border-line border-b px-4'
 const placesShown = 12
 
-/** The list. Its keys are those of the search field, which keeps the focus. */
+/** The collections list. The search field keeps the focus and handles the list's keys. */
 export function Rows(props: {
   id: string
   rows: readonly Collection[]

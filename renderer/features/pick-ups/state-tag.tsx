@@ -13,7 +13,7 @@ const tones: Partial<Record<Collection['state'], Tone>> = {
   outdated: 'warn',
 }
 
-/** A pick-up's state, and who last did something about it. */
+/** A collection's state, and who last acted on it. */
 export function StateTag({ row, now }: { row: Collection; now: number }) {
   const { state, reservedUntil, called, collected, answer, guestOf } = row
   const timeZone = useTimeZone()

@@ -6,7 +6,7 @@ import { useNow } from '../../ui/use-now'
 import { usePickUps } from './use-list'
 
 const text = laterText.pickUpsText.summary
-/** So long before the start, the envelopes should be ready. */
+/** The envelopes should be ready this long before the start. */
 const readyMs = 2 * 3_600_000
 
 export function PickUpsSummary({ event }: { event: EventSummary }) {

@@ -11,7 +11,10 @@ import { type CollectionAction, markHere } from './acts'
 
 const text = laterText.waitingText
 
-/** Those of the waiting list whom a search finds, and who have nothing to pick up: they still wait, or their offer is over. */
+/**
+ * Waiting-list customers who match the search but have nothing to collect, because they are still waiting or their offer
+ * has expired.
+ */
 export function WithoutPlaces({
   eventId,
   typed,

@@ -13,7 +13,7 @@ import { useForm } from '../../ui/use-form'
 
 const blank = () => ({ search: '', username: '', presenter: '', password: '' })
 
-/** Makes one of the venue's customers a promoter. Nobody is chosen by a search alone. */
+/** Makes one of the venue's customers a promoter. Searching alone never selects a customer. */
 export function AppointForm({ presenters, onDone }: { presenters: readonly string[]; onDone(): unknown }) {
   const { draft, set, field, problems, submit, action, made } = useForm({
     blank,

@@ -14,7 +14,7 @@ import { useRead } from '../../ui/use-latest'
 import { AppointForm } from './appoint-form'
 import { QuotasCard } from './quotas-card'
 
-/** Who may see whose events, the quotas of the chosen presenter, and a form that adds somebody. */
+/** Lists who can see each promoter's events, with the selected promoter's quotas and a form to add a user. */
 export function PromotersPage() {
   const { state, answer, run: read } = useRead(() => terminal.promoters.list())
   const dismissal = useAction(async (username: string) => {

@@ -19,7 +19,7 @@ import { unsavedDrafts } from '../../ui/use-unsaved'
 const text = promotersText.quotas
 const { headings } = booksText
 
-/** How many places of each of a presenter's coming events their promoters may sell. */
+/** The number of places that a promoter's users may sell for each of its upcoming events. */
 export function QuotasCard({ presenter }: { presenter: string }) {
   const { state, answer, run: read } = useRead(() => terminal.promoters.quotas({ presenter }))
   const timeZone = useTimeZone()

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { classes } from '../../ui/classes'
 
-/** A page's figures. While they belong to the previous filter, they are faint and take no clicks. */
+/** A page's figures. While they are stale after a filter change, they are dimmed and not clickable. */
 export function Answer({ isOld, children }: { isOld: boolean; children: ReactNode }) {
   return (
     <div

@@ -25,7 +25,7 @@ const steps = {
   date: { list: 'by-event', by: { eventId: 'eventId' }, title: reportsText.empty.chooseEvent },
 } as const
 
-/** Asks for the production and then for its date, before a report that is about one performance. */
+/** Prompts for a production and then a date, before showing a report on a single performance. */
 export function ChooseEvent({ name }: { name: ReportName }) {
   const [asked, ask] = useAsked()
   const { day: today } = useVenueMoment()

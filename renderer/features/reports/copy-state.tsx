@@ -12,7 +12,7 @@ const text = reportsText.copy
 /** The total counts only orders, so the bar leaves room for the other records. */
 const ordersShare = 0.8
 
-/** Explains why no report can be read now: the reporting copy is being built, or has failed. */
+/** Explains why reports are unavailable: the reporting copy is still being built, or has failed. */
 export function CopyState({ state }: { state: Exclude<WarehouseState, { phase: 'live' }> }) {
   if (state.phase === 'failed') return <Failed problem={state.problem} />
   // Opening usually takes a moment, so the message is delayed to avoid a flash.
@@ -58,7 +58,7 @@ function Failed({ problem }: { problem: string }) {
 interface StatusMessageProps {
   icon: ReactNode
   title: string
-  /** Shows only when it takes longer than a moment. */
+  /** Show the message only after a short delay. */
   isLate?: boolean
   children: ReactNode
 }

@@ -13,7 +13,10 @@ const all = topics.flatMap(topic =>
   }),
 )
 
-/** The views whose name, page or question has the typed words; those of that name first. A topic's whole name means its first view. */
+/**
+ * The views whose name, page or question contains the typed words, with name matches first. A topic's full name matches
+ * its first view.
+ */
 export function findReports(typed: string): SearchResult[] {
   if (typed.trim() === '') return []
   const whole = all.find(({ topic }) => topic && folded(topic) === folded(typed.trim()))

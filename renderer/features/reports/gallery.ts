@@ -39,13 +39,13 @@ function withoutSales({ answers, day }: Recording) {
   Object.assign(answers, { ...day, ...answers, 'drawers.days': { closings: [], movements: [] } })
 }
 
-/** The recording has one period. The one before gets the same days, mirrored. */
+/** The recording has only one period, so mirror its days to create the previous one. */
 function withDaysBefore({ reports }: Recording) {
   const rows = reports.find(({ name }) => name === 'by-day')?.rows ?? []
   rows.push(...rows.map(([, ...sums], n) => [plusDays(String(rows[0]?.[0]), -1 - n), ...sums]))
 }
 
-/** One report for each way of drawing, and those with words in their rows. */
+/** One report for each chart type, plus those with text in their rows. */
 const reports = {
   'by-event': '',
   'by-ticket-type': '?rows=dates',

@@ -4,7 +4,7 @@ import { columnOf } from './rules/table'
 import { moneyText } from './rules/value-text'
 import { rowsOf, useReports } from './use-reports'
 
-/** The extras only have what was sold. This says what became of the gift cards, and which refunds were donated. */
+/** The extras report covers only sales. This note shows what happened to the gift cards, and which refunds were donated. */
 export function GiftsNote({ days: { from, until }, currency }: { days: Days; currency: string }) {
   const { pages } = useReports([
     { names: ['received', 'owed', 'by-goods'], filter: { from, until, currency } },

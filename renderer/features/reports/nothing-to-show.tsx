@@ -14,14 +14,14 @@ export function NothingToShow(props: {
   isOfNow: boolean
   /** The message for a report whose rows are not sales. */
   none?: { title: string; body: string } | undefined
-  /** The message is about the chosen thing itself. */
+  /** The message refers to the selected item itself. */
   isOfChoice?: boolean
 }) {
   const { asked, period, isOfNow, none = isOfNow ? text.nothingNow : text } = props
   const [path, navigate] = useLocation()
   const wider = isOfNow ? undefined : widerThan(period)
   const { productionId, eventId, eventType, ...whole } = asked
-  // "Nobody is owed money" must not pass for the whole venue.
+  // A filtered "Nobody is owed money" must not appear to apply to the whole venue.
   const isNarrowed = Boolean(productionId || eventId || eventType)
   return (
     <div role="status" className="grid grow place-content-center justify-items-center gap-1 text-center">

@@ -7,8 +7,8 @@ import { rowsOf, useReports } from './use-reports'
 import { useVenueMoment } from './use-venue'
 
 /**
- * Gives a page about one day the day to open on: the `usual` one or, while nothing was sold on it, the last one of four
- * weeks with sales. A page whose address names a period does not wait for that.
+ * Picks the initial day for a single-day page: the `usual` day or, if it has no sales, the latest day with sales in the
+ * past four weeks. This lookup is skipped if the URL specifies a period.
  */
 export function OnDayWithSales(props: {
   usual: 'today' | 'yesterday'

@@ -12,32 +12,32 @@ export interface ChartPlan {
   value: string
   /** The column with the total that the value is a part of. Bars are drawn over that total, the longest first. */
   of?: string
-  /** The longest bar comes first, whatever the order of the table. */
+  /** Sorts the bars longest first, regardless of the table's order. */
   isRanked?: true
 }
 
-/** What a report's page adds to its definition in shared/reports/reports.ts. */
+/** The page settings that supplement a report's definition in shared/reports/reports.ts. */
 export interface ReportPageSpec {
-  /** The report that it shows, if that is not the one of its address. */
+  /** The report to show, if different from the one in the URL. */
   shows?: ReportName
-  /** The report that adds up its dates. The page begins with that one. */
+  /** The report that totals the dates by production. The page opens with that report. */
   byProduction?: ReportName
   chart?: ChartPlan
-  /** Its figures are not made of orders, so its chart leads where its rows do. */
+  /** The figures are not based on orders, so the chart uses the same links as the rows. */
   hasNoOrders?: true
   /** The default period; `none` for a report of the current state, regardless of when tickets were sold. */
   period?: NamedPeriod | 'none'
   /** The message for an empty report whose rows are not sales. */
   none?: { title: string; body: string }
-  /** Its figures belong to no production, so it cannot be narrowed to one. */
+  /** The figures are venue-wide and cannot be filtered by production. */
   isOfVenue?: true
-  /** It is about one event: without one, the page asks for it. */
+  /** The report needs an event, and the page prompts for one if none is selected. */
   needsEvent?: true
   /** Shows a seat map above the table, coloured by when each seat was sold. */
   showsVenue?: true
-  /** It lists only the latest rows, and sums up the earlier ones in a last row without a name. */
+  /** Lists only the latest rows, and totals the earlier ones in a final unnamed row. */
   isCut?: true
-  /** It can be narrowed to one ticket type. */
+  /** The report can be filtered by ticket type. */
   choosesTicket?: true
   /** Compares the event with the last similar one, or with one that the user chooses. */
   comparesEvents?: true
@@ -50,7 +50,7 @@ export interface ReportPageSpec {
 
 const planned = <Name extends ReportName>(pages: Record<Name, ReportPageSpec>) => pages
 
-/** The reports that are shown as a chart above a table. views.ts gives each its place. */
+/** The reports shown as a chart above a table. views.ts defines where each appears. */
 export const reportPages = planned({
   load: {
     period: 'today',

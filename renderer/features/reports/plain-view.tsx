@@ -4,7 +4,7 @@ import { type PlainReport, reportPages } from './pages'
 import { ReportPage } from './report-page'
 import { useAsked } from './use-asked'
 
-/** A report of pages.ts, once it has the performance or the day that it needs. */
+/** Shows a report from pages.ts once it has the performance or day that it needs. */
 export function PlainView({ name }: { name: PlainReport }) {
   const [{ eventId }] = useAsked()
   const page = reportPages[name]

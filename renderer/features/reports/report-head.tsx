@@ -4,9 +4,9 @@ import { useRunningFoot } from '../../ui/use-printing'
 
 export interface ReportHeadProps {
   title: string
-  /** What its amounts are gross or net of. */
+  /** Explains what the amounts include or exclude. */
   about: string
-  /** The period covered. Shown on paper, where the filter is not. */
+  /** The period covered. Shown on printouts, which omit the filter. */
   when: string
   children?: ReactNode
 }

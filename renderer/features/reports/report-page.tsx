@@ -41,7 +41,7 @@ function heightOf(chart: ChartData): number {
   return chart.as === 'bars' ? Math.min(chartHeight, chart.points.length * barHeight) : chartHeight
 }
 
-/** The page of any report: its question, a chart and the table. pages.ts has the specifics of each report. */
+/** The generic report page: its question, a chart and the table. pages.ts has the specifics of each report. */
 export function ReportPage({ view, opening }: { view: PlainReport; opening?: ReportPeriod }) {
   const page = reportPages[view]
   const [given, ask] = useAsked(opening)

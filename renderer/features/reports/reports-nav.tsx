@@ -11,7 +11,7 @@ import { type ReportTopic, topics, type ReportViewSpec } from './views'
 
 type HrefOf = (view: ReportViewSpec) => string
 
-/** The filter carries over from one view to the next, also past a view that opens without it. */
+/** The filter carries over from one view to the next, even through a view that opens without it. */
 export function useHrefOf(here: ReportViewSpec | undefined): HrefOf {
   const [asked] = useAsked()
   const [before, setBefore] = useState(asked)
@@ -57,7 +57,7 @@ export function ReportsNav({ here, hrefOf }: { here: ReportTopic; hrefOf: HrefOf
   )
 }
 
-/** The views of a page that has several. */
+/** The tabs for a page with several views. */
 export function ViewTabs({ topic, here, hrefOf }: { topic: ReportTopic; here: ReportViewSpec; hrefOf: HrefOf }) {
   if (topic.views.length < 2) return null
   return (

@@ -11,7 +11,7 @@ import { topics } from './views'
 
 const places = topics.flatMap(topic => topic.views.map(view => ({ topic, view })))
 
-/** Whoever left a report for an order or a customer returns to it. */
+/** A user who left a report to view an order or a customer returns to that report. */
 function opening() {
   const left = orderOrigin()?.path
   return left?.startsWith('/reports/') ? left : pathOf('overview')

@@ -15,14 +15,14 @@ const dimmed = 0.25
 /** The data and the highlight that sections are drawn from. */
 export interface SectionsShown {
   board: Board
-  /** Which colour of the palette a zone has, by zone index. */
+  /** The palette colour of each zone, by zone index. */
   zoneColours: readonly number[]
   filter: MapFilter | undefined
 }
 
 /**
- * When zoomed out, draws each visible section as a shape with its name and seats left, a few per step. The shape is
- * coloured from the bottom in proportion to its free seats, and grey above.
+ * When zoomed out, draws each visible section as a shape with its name and the number of seats left, a few sections per
+ * step. The shape is filled from the bottom in proportion to its available seats; the rest is grey.
  */
 export function* paintSections(
   ctx: CanvasContext,

@@ -3,7 +3,7 @@ import { format } from '../text'
 
 let named: readonly { value: string; label: string }[] | undefined
 
-/** The countries by name, as the options of a field, after an empty one. */
+/** The country options for a select field, sorted by name, with an empty option first. */
 export function countryOptions() {
   const names = new Intl.DisplayNames(format.locale, { type: 'region', fallback: 'none' })
   named ??= countries()

@@ -10,7 +10,7 @@ const filled = {
   country: 'IE',
 }
 
-it('names every field that is missing, and none that may be', () => {
+it('reports every missing required field, and no optional ones', () => {
   expect(invoiceProblems(emptyInvoice)).toEqual({
     name: 'missing',
     street: 'missing',
@@ -21,12 +21,12 @@ it('names every field that is missing, and none that may be', () => {
   expect(invoiceProblems(filled)).toEqual({})
 })
 
-it('refuses what is too long, and a country that is no code', () => {
+it('rejects overlong values and an invalid country code', () => {
   const form = { ...filled, name: 'x'.repeat(10_000), country: 'Ireland' }
   expect(invoiceProblems(form)).toEqual({ name: { atMost: 120 }, country: 'missing' })
 })
 
-it('gives the terminal what was typed, trimmed, and nothing that is empty', () => {
+it('sends trimmed values to the terminal, and omits empty ones', () => {
   expect(invoiceTo(filled)).toEqual({
     name: 'Scoil Bhríde',
     street: 'Main St 1',
@@ -36,7 +36,7 @@ it('gives the terminal what was typed, trimmed, and nothing that is empty', () =
   })
 })
 
-it('asks for a postcode only where the country has them', () => {
+it('requires a postcode only in countries that use them', () => {
   const form = { ...emptyInvoice, name: 'A', street: 'B', city: 'C' }
   expect(invoiceProblems({ ...form, country: 'HK' })).toEqual({})
   expect(invoiceProblems({ ...form, country: 'DE' })).toEqual({ postalCode: 'missing' })

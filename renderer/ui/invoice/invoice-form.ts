@@ -20,7 +20,7 @@ type InvoiceProblem = 'missing' | { atMost: number }
 
 const found = { missing: 'missing', tooLong: (atMost: number) => ({ atMost }) } as const
 
-/** What is wrong with each field; none when the invoice can be issued. */
+/** The problem with each field; empty if the invoice can be issued. */
 export function invoiceProblems(form: InvoiceForm): Partial<Record<keyof InvoiceForm, InvoiceProblem>> {
   const { country, ...texts } = taken.shape
   const problems: ReturnType<typeof invoiceProblems> = {}
@@ -56,7 +56,7 @@ const dayMs = 86_400_000
 export function dueChoices(starts: readonly string[], nowMs: number): { at: number; days?: number }[] {
   const showMs = Math.min(...starts.map(Date.parse))
   const after = (days: number) => ({ days, at: nowMs + days * dayMs })
-  // An hour is left for filling in the form: the terminal refuses a date in the past.
+  // Allow an hour for filling in the form, because the terminal refuses a date in the past.
   const soonestMs = nowMs + 3_600_000
   const beforeShow = { at: Math.max(soonestMs, showMs - dayMs) }
   return beforeShow.at < after(14).at ? [beforeShow, after(14), after(30)] : [14, 7, 30].map(after)

@@ -4,8 +4,8 @@ import { keysOf, type ScannerKey } from '#shared/testing/scanner'
 import { createBursts, stalledStart, type BurstVerdict } from './bursts'
 
 /**
- * Presses `keys` with these gaps before each. `typed` is what reaches the screen, in order; `scans` has the codes of
- * each scan. A long silence is reported, as the page's timer would do.
+ * Presses `keys`, each after the given gap. `typed` lists the keys that reach the screen, in order, and `scans` the codes
+ * of each scan. Long pauses are reported, as the page's timer would report them.
  */
 function hear(keys: readonly ScannerKey[], gapsMs: readonly number[] | number) {
   const bursts = createBursts()
@@ -43,7 +43,7 @@ const named = (key: string, more?: Partial<ScannerKey>) => ({
 })
 
 describe('a scanner', () => {
-  it.each([2, 12])('that stalls before key %i is also heard whole', stallsAt => {
+  it.each([2, 12])('that stalls before key %i is still read in full', stallsAt => {
     const bursts = createBursts()
     for (const [n, key] of keysOf(`${code}${code}\r`).entries())
       bursts.press({ ...key, metaKey: false, repeat: false, timeStamp: n * 5 + (n < stallsAt ? 0 : 300) })
@@ -54,7 +54,7 @@ describe('a scanner', () => {
     ['AI', 'AI'],
     ['Ai', ''],
     ['50', ''],
-  ])('that follows %s has left "%s" in the field', (before, left) => {
+  ])('whose burst follows %s is taken to have typed "%s" into the field', (before, left) => {
     const withStalls = keysOf(before + code).map(key => ({
       ...key,
       metaKey: false,
@@ -64,7 +64,7 @@ describe('a scanner', () => {
     expect(stalledStart({ codes: [withStalls.slice(2)], withStalls, isEnded: true })).toBe(left)
   })
 
-  it('at 5 to 30 ms a character is heard as one code, and neither its digits nor its Enter reach the sale', () => {
+  it('at 5 to 30 ms per character is read as one code, and neither its digits nor its Enter reach the sale', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 5, max: 30 }), { minLength: 11, maxLength: 11 }), gapsMs => {
         expect(hear(keysOf(`${code}\r`), gapsMs)).toEqual(heard)
@@ -73,22 +73,22 @@ describe('a scanner', () => {
   })
 
   it.each(['\r', '\t', '\n', '\r\n', '\r\r', '\t\r', ''])(
-    'may end with %j, of which nothing is left',
+    'may end with %j, which is swallowed',
     end => {
       expect(hear(keysOf(code + end), 10)).toEqual(heard)
     },
   )
 
-  it('may send its line feed as the arrow down', () => {
+  it('may send its line feed as the down arrow', () => {
     expect(hear([...keysOf(`${code}\r`), named('ArrowDown')], 10)).toEqual(heard)
   })
 
-  it('is heard right behind typed digits, which stay typed', () => {
+  it('is detected straight after typed digits, which still count as typed', () => {
     const gaps = [0, 110, 90, ...even(10, 12)]
     expect(hear(keysOf(`50${code}\r`), gaps)).toEqual({ ...heard, typed: ['5', '0'] })
   })
 
-  it('leaves an Enter that comes later to the cashier', () => {
+  it('does not swallow a later Enter from the cashier', () => {
     expect(hear(keysOf(`${code}\r`), [...even(10, 20), 400]).typed).toEqual(['Enter'])
     expect(hear(keysOf(`${code}\r\r`), [...even(11, 20), 60]).typed).toEqual(['Enter'])
   })
@@ -97,7 +97,7 @@ describe('a scanner', () => {
     expect(hear(keysOf(`${code}\r`), [...even(6, 10), 150, ...even(4, 10)])).toEqual(heard)
   })
 
-  it('is read whole when a busy computer delivers the rest of its code after the timer', () => {
+  it('is read in full when a busy computer delivers the rest of its code after the timeout', () => {
     const bursts = createBursts()
     const strokes = keysOf(`${code}\r`).map((key, n) => ({
       ...key,
@@ -120,15 +120,15 @@ describe('a scanner', () => {
     expect(hear(keys.toSpliced(4, 0, named('Shift')), 8).scans).toEqual([[`]Q1${code}`]])
   })
 
-  it('separates a product’s fields with a control key, which is no shortcut then', () => {
+  it('separates a product’s fields with a control key, which is not treated as a shortcut', () => {
     expect(hear(keysOf('10ABC123\x1d17261231\r'), 8)).toEqual({ typed: [], scans: [['10ABC12317261231']] })
   })
 
-  it.each(['T01-0\r', 'T01\r', 'T01-0', '4711\r'])('that sends only %j sells nothing with it', part => {
+  it.each(['T01-0\r', 'T01\r', 'T01-0', '4711\r'])('that sends only %j does not trigger a sale', part => {
     expect(hear(keysOf(part), 10)).toEqual({ typed: [], scans: [[part.trim()]] })
   })
 
-  it('makes one scan of codes that come at once, and two of codes that come one after the other', () => {
+  it('yields one scan for codes sent together, and two for codes sent separately', () => {
     const keys = keysOf(`${code}\rT01-000124\r`)
     expect(hear(keys, 10).scans).toEqual([[code, 'T01-000124']])
     expect(hear(keys, [...even(11, 10), 300, ...even(10, 10)]).scans).toEqual([[code], ['T01-000124']])
@@ -136,7 +136,7 @@ describe('a scanner', () => {
 })
 
 describe('a person', () => {
-  it('at fifteen keys a second is never a scan, however even or uneven', () => {
+  it('typing fifteen keys a second is never mistaken for a scanner, however even or uneven the rhythm', () => {
     const key = fc.constantFrom(...'0123456789.,AB')
     // Fifteen a second on average, each up to 40 % early or late.
     const gap = fc.integer({ min: 40, max: 94 })
@@ -149,12 +149,12 @@ describe('a person', () => {
     )
   })
 
-  it('who hits a few keys at once typed them, in that order', () => {
+  it('who hits a few keys at once is treated as typing them in order', () => {
     expect(hear([...keysOf('43'), named('F2')], 3)).toEqual({ typed: ['4', '3', 'F2'], scans: [] })
     expect(hear(keysOf('500\r'), 2)).toEqual({ typed: ['5', '0', '0', 'Enter'], scans: [] })
   })
 
-  it.each([...keysOf(' \t\r\n'), named('1', { altKey: true })])('presses $code without waiting', key => {
+  it.each([...keysOf(' \t\r\n'), named('1', { altKey: true })])('can press $code without any delay', key => {
     expect(createBursts().press({ ...key, metaKey: false, repeat: false, timeStamp: 0 }).waits).toBe(false)
   })
 })

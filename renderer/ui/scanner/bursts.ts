@@ -2,16 +2,16 @@
 import { shortestScan } from '#shared/codes/shortest-scan'
 import { roleOf, type Stroke } from './strokes'
 
-/** A scanner's next character comes within this time; a person's seldom, and never many in a row. */
+/** The maximum gap between a scanner's characters. A person rarely types this fast, and never for many keys in a row. */
 const longestGapMs = 40
 /** Once a scan has clearly begun, it may stall for this long, as wireless scanners do. */
 export const longestStallMs = 200
-/** After this time, keys are no longer taken for the beginning of a code that stalled. */
+/** After this long, earlier keys are no longer treated as the start of a stalled code. */
 const pauseMs = 1_000
-/** The mean gap of a scan is at most this: scanners take up to 30 ms a character, fifteen keys a second are 67 ms. */
+/** The maximum mean gap in a scan. Scanners take up to 30 ms per character; typing fifteen keys a second takes 67 ms per key. */
 const longestMeanGapMs = 34
 /**
- * The fewest characters of a code, with and without Enter or Tab after them. A person may hit a few keys together, but not
+ * The minimum length of a code, with and without a final Enter or Tab. A person may hit a few keys together, but not
  * while reaching for Shift.
  */
 const shortest = { ended: { plain: shortestScan, shifted: 3 }, open: { plain: 8, shifted: 4 } }
@@ -25,7 +25,10 @@ export interface ScannerBurst {
   withStalls?: Stroke[]
 }
 
-/** What a stalling scanner typed before its last burst. Only capitals tell it from a person's word or sum. */
+/**
+ * The characters that a stalled scanner typed before its last burst. Only capitals distinguish them from a word or amount
+ * typed by a person.
+ */
 export function stalledStart({ codes, withStalls = [] }: ScannerBurst): string {
   const start = withStalls
     .slice(0, -(codes.at(-1)?.length ?? 0))
@@ -34,18 +37,19 @@ export function stalledStart({ codes, withStalls = [] }: ScannerBurst): string {
   return /^[A-Z][A-Z\d-]*$/.test(start) ? start : ''
 }
 
-/** What the keys since the last verdict were. */
+/** The classification of the keys since the last verdict. */
 export type BurstVerdict = ScannerBurst | 'typed'
 
 export interface Bursts {
   /**
-   * A key went down.
-   * @returns the verdict on the keys before it, if they are over; and whether this key waits for the next verdict
+   * Handles a key press.
+   * @returns the verdict on the preceding keys if their burst has ended, and whether this key must wait for the next
+   * verdict
    */
   press(stroke: Stroke): { verdict: BurstVerdict | undefined; waits: boolean }
-  /** How long after the last key the burst is over. */
+  /** How long after the last key the burst is considered over. */
   patienceMs(): number
-  /** Nothing came for `patienceMs`. */
+  /** Called when no key has arrived for `patienceMs`. */
   quiet(): BurstVerdict | undefined
 }
 
@@ -53,9 +57,9 @@ export function createBursts(): Bursts {
   let codes: Stroke[][] = []
   let open: Stroke[] = []
   let lastAt = Number.NEGATIVE_INFINITY
-  /** The keys that the timer has judged last. A busy computer may still deliver the rest of their code. */
+  /** The keys of the last burst that timed out. A busy computer may still deliver the rest of their code. */
   let timedOut: Stroke[] = []
-  /** The characters since the last pause or end, and those that the last end followed. */
+  /** The characters since the last pause or terminator, and those just before the last terminator. */
   let run: Stroke[] = []
   let endedRun: Stroke[] = []
 
@@ -107,7 +111,7 @@ export function createBursts(): Bursts {
   }
 }
 
-/** Whether enough keys came fast enough. */
+/** Whether enough keys arrived quickly enough to be a code. */
 function isCode(strokes: readonly Stroke[], fewest: typeof shortest.open): boolean {
   const start = strokes.slice(0, shortest.open.plain)
   if (start.length < (start.some(({ shiftKey }) => shiftKey) ? fewest.shifted : fewest.plain)) return false

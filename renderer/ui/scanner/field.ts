@@ -1,4 +1,4 @@
-/** A control that characters change. */
+/** A form control that typing can change. */
 export type ScanTargetField = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
 const fields = 'textarea, select, input:not([type=radio], [type=checkbox], [type=range], [type=file])'
@@ -6,7 +6,7 @@ const fields = 'textarea, select, input:not([type=radio], [type=checkbox], [type
 export const focusedField = (): ScanTargetField | undefined =>
   document.activeElement?.matches(fields) ? (document.activeElement as ScanTargetField) : undefined
 
-/** Notes what a field holds. @returns a function that puts that back, with the caret or selection */
+/** Saves a field's value. @returns a function that restores it, along with the caret or selection */
 export function remember(field: ScanTargetField): () => void {
   const { value } = field
   const { selectionStart = null, selectionEnd = null } = field as Partial<HTMLInputElement>
@@ -17,7 +17,7 @@ export function remember(field: ScanTargetField): () => void {
   }
 }
 
-/** Changes a field as if by hand. */
+/** Sets a field's value as if the user had typed it. */
 export function setValue(field: ScanTargetField, value: string) {
   // Uses the prototype's setter: React's own would record the value as known, and skip `onChange`.
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(field), 'value')?.set?.call(field, value)

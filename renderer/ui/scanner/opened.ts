@@ -1,4 +1,4 @@
 import { create } from 'zustand'
 
-/** How many scans have opened an order. The address does not tell a second scan of the same ticket. */
+/** The number of scans that have opened an order. The URL alone does not reveal a second scan of the same ticket. */
 export const useOpenedScans = create(() => 0)

@@ -1,10 +1,9 @@
 /*
- * A scanner sends positions of keys, and the computer's layout turns them into characters. Scanners are delivered with
- * the positions of a US keyboard, and some are set to the computer's layout. The page cannot ask which, so it reads the
- * keys in both ways.
+ * A scanner sends key positions, which the computer's layout turns into characters. Scanners default to the US layout,
+ * but some are configured to match the computer's. The page cannot detect which, so it reads the keys both ways.
  */
 
-/** One key going down. `key` is what the layout made of it; `code` is its position. */
+/** One key press. `key` is the character in the current layout; `code` is the physical position. */
 export type Stroke = Pick<
   KeyboardEvent,
   'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey' | 'repeat' | 'timeStamp'
@@ -31,7 +30,7 @@ const usKeys: Record<string, string | undefined> = {
 
 const modifiers = new Set(['Shift', 'CapsLock', 'Alt', 'AltGraph', 'Control', 'Meta'])
 
-/** What a key would be in a scan. A `filler` stands within or after a code, and is no part of it. */
+/** A key's role if it is part of a scan. A `filler` appears within or after a code, but is not part of it. */
 export function roleOf(stroke: Stroke): 'modifier' | 'character' | 'end' | 'filler' | 'other' {
   const { key, code, ctrlKey, altKey, metaKey, repeat } = stroke
   if (modifiers.has(key)) return 'modifier'
@@ -41,30 +40,31 @@ export function roleOf(stroke: Stroke): 'modifier' | 'character' | 'end' | 'fill
     if (['KeyJ', 'KeyM'].includes(code) || ['j', 'm'].includes(key)) return 'end'
     return code === 'BracketRight' ? 'filler' : 'other'
   }
-  // AltGr and Option type signs, such as the German `]`. With a letter or digit, Alt is a shortcut.
+  // AltGr and Option type symbols, such as the German `]`. Alt with a letter or digit is a shortcut.
   if (altKey) return /^[^\p{L}\d]$/u.test(key) ? 'character' : 'other'
   if (key === 'Enter' || key === 'Tab' || code === 'Enter') return 'end'
   // Some scanners send a line feed as this key.
   if (key === 'ArrowDown') return 'filler'
-  // A dead key is a character too. Layouts that put Escape or the like on a letter's position are not.
+  // A dead key counts as a character. Escape and similar keys do not, even if the layout maps them to a letter's
+  // position.
   return key.length === 1 || (code in usKeys && /^(Dead|Process|.{1,2})$/.test(key)) ? 'character' : 'other'
 }
 
-/** How a scanner may be set, and how its keys are read then. */
+/** The possible scanner configurations, and how to decode the keys for each. */
 const ways = {
-  /** To the computer's layout. Shift alone says which letters are capitals, whatever Caps Lock made of them. */
+  /** The computer's layout. Only Shift determines the case; Caps Lock is ignored. */
   layout: ({ key, code, shiftKey }: Stroke) => {
     if (key.length > 1) return ''
     if (code === '') return key
     return (shiftKey ? key.toUpperCase() : key.toLowerCase()).charAt(0)
   },
-  /** As it was delivered. */
+  /** The factory default, a US layout. */
   us: (stroke: Stroke): string => usKeys[stroke.code]?.[Number(stroke.shiftKey)] ?? ways.layout(stroke),
-  /** To the computer's layout, where Caps Lock is on and shifts the row of digits too, as in German and French Windows. */
+  /** The computer's layout with Caps Lock on, where that also shifts the digit row, as on German and French Windows. */
   locked: (stroke: Stroke): string => {
     const digit = /^Digit(\d)$/.exec(stroke.code)?.[1]
     if (digit === undefined || stroke.altKey) return ways.layout(stroke)
-    // A key that typed its digit meant its sign. Codes have only these two of the French row.
+    // A key that produced its digit was meant as its symbol. Codes use only these two symbols from the French digit row.
     return (stroke.key === digit && { 6: '-', 8: '_' }[digit]) || digit
   },
 }
@@ -79,7 +79,7 @@ export interface DecodedScan {
 /** The kind of barcode, which a scanner may send first (ISO/IEC 15424): `]Q1` for QR, `]C0` for Code 128, `]E0` for EAN. */
 const symbology = /^\][a-z][\da-z]/i
 
-/** Every text that the scanner may have meant, each once. `likely` comes first. */
+/** All distinct readings of the scanned keys, with `likely` first. */
 export function readingsOf(strokes: readonly Stroke[], likely: ScanDecoding = 'layout'): DecodedScan[] {
   const isLocked = strokes.some(({ key, shiftKey }) => (shiftKey ? /^[a-z]$/ : /^[A-Z]$/).test(key))
   const possible: ScanDecoding[] = isLocked ? ['layout', 'us', 'locked'] : ['layout', 'us']

@@ -9,20 +9,21 @@ type OnScan = (scan: ScannerBurst) => void
 type IsScanIn = (field: ScanTargetField, scan: ScannerBurst) => boolean
 
 /**
- * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be a person's
- * are passed on a moment later, in order. In a field, characters appear at once and are removed if they were a scan.
- * @param isScanIn judges fast keys in a field that no Enter or Tab follows: password managers type as fast as scanners.
- * In a field with `data-keeps-fast-keys` it judges all fast keys
- * @param options.atOnce a scan ends with its Enter or Tab, without the wait for a further code
+ * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be typed by a
+ * person are passed on a moment later, in order. In a field, characters appear immediately and are removed if they were a
+ * scan.
+ * @param isScanIn decides whether fast input in a field is a scan when no Enter or Tab follows, since password managers
+ * type as fast as scanners. In a field with `data-keeps-fast-keys`, it decides for all fast input
+ * @param options.atOnce end a scan at its Enter or Tab, without waiting for another code
  */
 export function useScans(isScanIn: IsScanIn, onScan: OnScan, { atOnce = false } = {}): void {
   const latest = useRef(onScan)
   latest.current = onScan
-  // A busy page handles keys before its passive effects, which would cut off the beginning of a code.
+  // A busy page handles keys before running passive effects, so `useEffect` could miss the start of a code.
   useLayoutEffect(() => listen(isScanIn, scan => latest.current(scan), atOnce), [isScanIn, atOnce])
 }
 
-/** Keys that wait for their verdict. In a field they have gone on already, and `restore` takes them out again. */
+/** Keys awaiting a verdict. In a field they have already been typed, and `restore` removes them. */
 interface PendingKeys {
   keys: KeyboardEvent[]
   field: ScanTargetField | undefined
@@ -40,7 +41,7 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
     const { keys, field, restore } = waiting
     waiting = undefined
     if (verdict === 'typed') {
-      // The next key may be on its way already, and must find the screen as these keys leave it.
+      // The next key may already be queued, so render the effect of these keys synchronously.
       if (!field) for (const key of keys) flushSync(() => pressAgain(key, 'scanner'))
     } else if (
       !field ||
@@ -53,7 +54,7 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
       if (start && field?.value.endsWith(start)) setValue(field, field.value.slice(0, -start.length))
       onScan(verdict)
     } else if (verdict.isEnded) {
-      // Enter or Tab was held back, so all keys are pressed again in their order.
+      // Enter or Tab was held back, so replay all the keys in order.
       restore?.()
       for (const key of keys) pressAgain(key, 'scanner')
     }
@@ -75,7 +76,8 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
       return true
     }
     const goesOn = waiting.field !== undefined && role === 'character'
-    // A busy computer delivers keys late. Nobody waits for one that has gone on, so the next one's timestamp may decide.
+    // A busy computer delivers keys late. A key that was passed through delays nothing, so wait longer and let the next
+    // key's timestamp decide.
     const waitMs = goesOn ? longestStallMs : bursts.patienceMs()
     clearTimeout(timer)
     timer = setTimeout(() => settle(bursts.quiet()), waitMs + 5)

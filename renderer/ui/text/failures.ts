@@ -5,7 +5,7 @@ import { performanceName } from '../dates'
 import { failureText, named, refusalText, type Sentence, worded } from '.'
 import { withLocalNetwork } from './till-system'
 
-/** Whatever a call to the terminal rejected with, in words. */
+/** The user-facing message for any failed call to the terminal. */
 export function failureSentence(failure: unknown): Sentence {
   if (failure instanceof Refusal) return refusalSentence(failure)
   if (!(failure instanceof Disconnected)) return failureText.bug
@@ -23,12 +23,12 @@ export function refusalSentence(refusal: Refusal): Sentence {
 
 let timeZone: string | undefined
 
-/** Sets the zone in which refusals tell a performance's start. */
+/** Sets the time zone in which refusals show a performance's start. */
 export function setRefusalTimeZone(ofVenue: string | undefined): void {
   timeZone = ofVenue
 }
 
-/** A `name` beside a `start` is a performance's. */
+/** A `name` that comes with a `start` is the name of a performance. */
 function withDate(data: object = {}): object {
   const { name, start } = data as Record<string, unknown>
   if (!timeZone || typeof name !== 'string' || typeof start !== 'string') return data
@@ -47,8 +47,8 @@ function inOwnWords(data: unknown, field = ''): unknown {
 }
 
 /**
- * Explains why checking a lost answer failed, if somebody has to step in. Undefined if it is enough to wait for the
- * connection, the cluster or a sign-in.
+ * Explains why the outcome of an unanswered call could not be checked, if the user has to step in. Undefined if it is
+ * enough to wait for the connection, the cluster or a sign-in.
  */
 export function whyUnanswered(failure: unknown): string | undefined {
   const waits = ['OUTCOME_UNKNOWN', 'NO_QUORUM', 'STARTING', 'NOT_SIGNED_IN', 'EDITED_MEANWHILE'] as const

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 
 vi.stubGlobal('document', { documentElement: {} })
-// A module keeps the words that it has taken from the catalogue, so the language is chosen before it loads.
+// Modules capture catalogue text when they load, so set the language first.
 await (await import('./language')).speak('de')
 const { refusalSentence } = await import('./failures')
 
@@ -15,8 +15,8 @@ it.each([
   ],
   [new Refusal('RESCUE_FAILED', { detail: coded.backup.empty('/mnt/a.db') }), '/mnt/a.db ist leer.'],
   [new Refusal('EDITED_MEANWHILE', { what: coded.thing.customer() }), '„Kunde“'],
-  // An event may have this name.
+  // A plain string could be an event's name, so it is not translated.
   [new Refusal('EDITED_MEANWHILE', { what: 'customer' }), '„customer“'],
-])('words refusal %# in German', (refusal, words) => {
+])('renders refusal %# in German', (refusal, words) => {
   expect(Object.values(refusalSentence(refusal)).join(' ')).toContain(words)
 })

@@ -14,7 +14,7 @@ export const moneyWords = (
   currency: string,
 ) => dotted([ordersText.detail.money(amountMinor, currency, method), code, shift && text.inShift(shift)])
 
-/** What was given up, and what to do about it. */
+/** Describes a lost sale that was given up, and what to do about it. */
 export function givenUpWords(sale: LostSale, timeZone: string): { facts: string; advice: string } {
   const { action, currency, customerName, totalMinor } = sale
   const left = sale.settled?.left
@@ -34,11 +34,14 @@ export function givenUpWords(sale: LostSale, timeZone: string): { facts: string;
 export const adviceOn = (about: About, left: LeftOver | undefined): string =>
   stepsAfterDone(about, left).filter(Boolean).join(' ')
 
-/** The money has moved once, and is not in the books. So it is either booked without moving, or moved back without booking. */
+/**
+ * The money moved but was never recorded. It must either be recorded without moving it again, or moved back without
+ * recording it.
+ */
 function stepsAfterDone({ exists, currency }: About, left: LeftOver | undefined) {
   const { money = [], askedMinor } = left ?? {}
   const say = text.afterDone
-  // A gift card's balance went back with the books.
+  // Gift card balances were rolled back along with the records.
   const real = money.filter(({ method }) => method !== 'gift' && method !== 'donation')
   const minor = amountOf(real)
   const amount = formatMoney(Math.abs(minor), currency)

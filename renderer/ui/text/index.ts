@@ -1,4 +1,4 @@
-/** The words of this page's language. The page loads them before any screen, and reloads to change them. */
+/** The text for this page's language. It is loaded before any screen, and changing the language reloads the page. */
 import { catalogue } from './language'
 
 export type { Sentence } from '#shared/languages/sentence'

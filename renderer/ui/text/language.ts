@@ -6,13 +6,13 @@ import type { Catalogue } from '#shared/languages/index'
 import { pretended } from '#shared/languages/pretend'
 import { wordedIn } from '#shared/languages/wording'
 
-/** This page's language and its words. The staff's page sets both once, before any screen is loaded. */
+/** This page's language and catalogue. The staff page sets both once, before any screen is loaded. */
 export let language: Language = 'en'
 export let catalogue: Pick<Catalogue, keyof typeof english> = english
-/** All words of this page's language, unless that is English. */
+/** The full translation for this page's language, unless that is English. */
 let translation: unknown
 
-/** The tab remembers what it shows; the browser remembers what was chosen for this computer. */
+/** Session storage holds this tab's language; local storage holds the language chosen for this computer. */
 const storageName = 'ticketcd.language'
 
 const others = () =>
@@ -20,21 +20,24 @@ const others = () =>
 
 const translationInto = (wanted: Language) => others()[`../../../shared/languages/${wanted}/index.ts`]?.()
 
-/** All words of any language, for a screen that loads when it is opened. */
+/** Loads the full catalogue of any language, for use by lazily loaded screens. */
 export const catalogueOf = async (wanted: Language): Promise<Catalogue> =>
   completed<Catalogue>(
     { ...english, ...(await import('#shared/languages/en/later')) },
     await translationInto(wanted),
   )
 
-/** These groups of English words, in this page's language. */
+/** Translates these groups of English text into this page's language. */
 export const inPageLanguage = <Group extends keyof Catalogue>(words: Pick<Catalogue, Group>) =>
   forced() === 'long' ? pretended(words) : completed(words, translation)
 
-/** What the core says, in this page's language. Messages of etcd and of the system stay as they are. */
+/**
+ * Translates a message from the core into this page's language. Messages from etcd and the operating system are left
+ * unchanged.
+ */
 export const worded = (message: Message): string => wordedIn(translation as Catalogue | undefined, message)
 
-/** `?language=de` in the address goes before every choice, and `?language=long` shows the pretend language. */
+/** `?language=de` in the URL overrides any setting, and `?language=long` selects the pseudo-language. */
 const forced = () => new URLSearchParams(globalThis.location?.search).get('language')
 
 export const computerLanguage = (): Language =>
@@ -43,7 +46,7 @@ export const computerLanguage = (): Language =>
 export const loadLanguage = (): Promise<void> =>
   speak(knownLanguage(forced() ?? sessionStorage.getItem(storageName)) ?? computerLanguage())
 
-/** Changes `language` and `catalogue`. Words that a module has taken out of the catalogue stay as they are. */
+/** Changes `language` and `catalogue`. Text that a module has already read from the catalogue is not updated. */
 export async function speak(wanted: Language): Promise<void> {
   translation = await translationInto(wanted)
   language = wanted
@@ -54,7 +57,7 @@ export async function speak(wanted: Language): Promise<void> {
 /** Reloads the page in another language. Session and basket survive a reload. */
 export function showIn(wanted: Language): void {
   sessionStorage.setItem(storageName, wanted)
-  // Whoever has just signed in may be about to open another screen, and the reload must lead there.
+  // Defer the reload: a user who has just signed in may be about to navigate, and the reload must land on the new screen.
   if (wanted !== language && !forced()) setTimeout(() => location.reload())
 }
 

@@ -1,11 +1,11 @@
-/** The words of screens that load when they are opened. Nothing in the page's first script may import this. */
+/** The text of lazily loaded screens. Nothing in the page's initial script may import this. */
 
 import * as english from '#shared/languages/en/later'
 import { type ConnectionProblem, stepOfProblem } from '#shared/tills/connection-test'
 import { inPageLanguage } from './language'
 import { withLocalNetwork } from './till-system'
 
-/** All of them. The groups below are the same words, for shorter imports. */
+/** All the groups. The exports below are shortcuts to the same text. */
 export const laterText = inPageLanguage(english)
 
 export const {

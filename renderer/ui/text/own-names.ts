@@ -8,7 +8,10 @@ export function setOwnNames(names: readonly OwnName[]): void {
   ownWord = namesIn(language, names)
 }
 
-/** A stored name or seat label in this page's language: `Stalls` is `Parkett` if the venue says so. */
+/**
+ * Translates a stored name or seat label into this page's language. For example, `Stalls` becomes `Parkett` if the venue
+ * has defined that translation.
+ */
 export function named(stored: string): string {
   const { placeText } = catalogue
   const seat = seatOf(stored)

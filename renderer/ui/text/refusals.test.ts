@@ -132,7 +132,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
 
 onTheDay('2026-11-20')
 
-describe('the sentence for a refusal', () => {
+describe('the message for a refusal', () => {
   it.each(Object.keys(refusals) as RefusalCode[])('says what happened and what to do about %s', code => {
     const { what, next } = refusalSentence(new Refusal(code, samples[code]))
     for (const sentence of [what, next]) {
@@ -141,7 +141,7 @@ describe('the sentence for a refusal', () => {
     }
   })
 
-  it('names a performance with its date, by the clock of the venue', () => {
+  it('names a performance with its date, in the venue’s time zone', () => {
     setRefusalTimeZone('Europe/Berlin')
     const data = { name: 'Hamlet', start: '2026-11-20T18:30:00Z', reason: 'cancelled' as const }
     expect(refusalSentence(new Refusal('NOT_ON_SALE', data)).what).toBe(
@@ -149,18 +149,18 @@ describe('the sentence for a refusal', () => {
     )
   })
 
-  it('names the till and the seller who have a seat', () => {
+  it('names the till and the cashier holding a seat', () => {
     const { what } = refusalSentence(new Refusal('SEAT_TAKEN', { taken: [taken, taken, taken] }))
     expect(what).toBe('Row F, seat 9 is held by T02 (Jonas Weber), and 2 more.')
   })
 
-  it.each(['PIN_LOCKED', 'PIN_NOT_SET'] as const)('sends the owner of a PIN to their password: %s', code => {
+  it.each(['PIN_LOCKED', 'PIN_NOT_SET'] as const)('advises the PIN’s owner to use their password: %s', code => {
     const next = (isOwn: boolean) => refusalSentence(new Refusal(code, { name: 'Mira', isOwn })).next
     expect(next(true)).toMatch(/^Sign in with your password/)
     expect(next(false)).toMatch(/^Ask another supervisor/)
   })
 
-  it('tells what can be held again when a hold ran out', () => {
+  it('reports which seats can be held again after a hold expires', () => {
     const free = { eventId: 'e1', areaId: 'stalls', slot: 10 }
     const next = (data: RefusalData<'HOLD_EXPIRED'>) =>
       refusalSentence(new Refusal('HOLD_EXPIRED', data)).next
@@ -173,14 +173,14 @@ describe('the sentence for a refusal', () => {
   })
 })
 
-describe('the sentence for any failure', () => {
-  it('tells a call that never left from one whose outcome is unknown', () => {
+describe('the message for any failure', () => {
+  it('distinguishes a call that was never sent from one whose outcome is unknown', () => {
     expect(failureSentence(new Disconnected(false)).next).toContain('Nothing was sent')
     expect(failureSentence(asFailedRead(new Disconnected(true))).next).toContain('may be out of date')
     expect(failureSentence(new Disconnected(true)).what).toContain('may or may not have gone through')
   })
 
-  it('keeps the inner words of a fault to itself', () => {
+  it('hides the internal details of a fault', () => {
     const { what, next } = failureSentence(new TerminalFault('TypeError: x is undefined'))
     expect(`${what} ${next}`).not.toContain('TypeError')
   })

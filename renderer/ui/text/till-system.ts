@@ -3,13 +3,13 @@ import { commonText } from '.'
 
 let system: OperatingSystem | undefined
 
-/** The operating system of the till's computer, once the till has named it. */
+/** The operating system of the till's computer, once the till has reported it. */
 export const tillSystem = (): OperatingSystem | undefined => system
 
 export function setTillSystem(named: OperatingSystem | undefined): void {
   system = named
 }
 
-/** Completes the advice for a computer or device that is unreachable: macOS may be denying the local network. */
+/** Extends the advice for an unreachable computer or device: macOS may be denying local network access. */
 export const withLocalNetwork = (advice: string): string =>
   system === 'macos' ? `${advice} ${commonText.localNetwork}` : advice

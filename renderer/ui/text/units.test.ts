@@ -13,7 +13,7 @@ it.each([
   [12 * 60_000, '12 min'],
   [3 * 3_600_000, '3 h'],
   [416 * 86_400_000, '416 days'],
-])('tells %d milliseconds as %s', (ms, text) => expect(plain(duration(ms))).toBe(text))
+])('formats %d milliseconds as %s', (ms, text) => expect(plain(duration(ms))).toBe(text))
 
 it.each([
   [0, '0 B'],
@@ -21,4 +21,4 @@ it.each([
   [16_384, '16 KB'],
   [4_100_000, '4.1 MB'],
   [4 * 1024 ** 3, '4.3 GB'],
-])('tells %d bytes as %s', (value, text) => expect(plain(bytes(value))).toBe(text))
+])('formats %d bytes as %s', (value, text) => expect(plain(bytes(value))).toBe(text))

@@ -3,7 +3,7 @@ import { type RefusalCode, refusals } from '../../contract/refusals'
 import { type ApiErrorCode, apiErrors } from './errors'
 import type { ApiOperation, OperationName } from './index'
 
-/* Which errors each call can answer with. The tests' programs fail at an answer that is not listed for its call. */
+/* The errors that each call can return. The test clients fail on any error that is not listed for its call. */
 
 export type ErrorCode = ApiErrorCode | RefusalCode
 
@@ -41,7 +41,7 @@ export const codesOfWriting: ErrorCode[] = [
 
 type ByField = Partial<Record<string, ErrorCode[]>>
 
-/** What a field of the input can bring about in any call. */
+/** The errors that an input field can cause in any call. */
 const ofField: ByField = {
   eventId: ['NOT_FOUND'],
   orderId: ['NOT_FOUND'],
@@ -50,7 +50,7 @@ const ofField: ByField = {
   session: ['NOT_SIGNED_IN'],
 }
 
-/** What it can bring about besides in a call that writes. */
+/** The additional errors that a field can cause in a write call. */
 const ofWrittenField: ByField = {
   orderId: ['ORDER_IS'],
   holdId: ['NOT_FOUND', 'BASKET_CHANGED', 'BASKET_TAKEN'],

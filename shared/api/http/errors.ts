@@ -1,7 +1,7 @@
 import { ORPCError } from '@orpc/contract'
 import { z } from 'zod'
 
-/** What only a program can be told. Every other code is one of the counter's refusals. */
+/** Errors specific to the API. Every other code is one of the counter's refusals. */
 export const apiErrors = {
   KEY_UNKNOWN: {
     status: 401,
@@ -79,7 +79,7 @@ export type ApiErrorCode = keyof typeof apiErrors
 export const apiError = (code: ApiErrorCode, data: object = {}) =>
   new ORPCError(code, { defined: true, status: apiErrors[code].status, data })
 
-/** The body of every answer with a status of 400 or more. */
+/** The body of every response with a status of 400 or above. */
 export const errorBody = z.object({
   code: z.string().describe('Each endpoint lists its error codes by status. Later releases may add more.'),
   message: z.string().describe('What happened, in a sentence.'),

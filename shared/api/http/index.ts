@@ -55,13 +55,13 @@ function again([name, address]: [OperationName, ApiRoute]): AnyContractProcedure
   return new ContractProcedure({ ...definition, route: { ...routeAt(address), summary } })
 }
 
-/** Everything that a program may ask, by operation id. No page can reach it, and a program can reach nothing else. */
+/** All API operations, by operation id. Pages cannot call them, and API clients can call nothing else. */
 export const apiContract: Record<string, AnyContractProcedure> = {
   ...operations,
   ...Object.fromEntries(Object.entries(otherNames).map(([name, other]) => [name, again(other)])),
 }
 
-/** What the contract says of each operation. `servedBy` differs from `name` for another system's path. */
+/** The contract's metadata for each operation. `servedBy` differs from `name` for an alias that uses another system's path. */
 export const apiOperations = Object.entries(apiContract).map(([name, procedure]) => {
   const definition = procedure['~orpc']
   const { method = '', path = '', summary = '' } = definition.route

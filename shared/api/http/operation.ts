@@ -17,18 +17,18 @@ export function routeAt(address: ApiRoute) {
 }
 
 /**
- * One call of the API. Its output is no loose object: a field that the contract does not name never leaves. A schema's
- * `title` is its name in the OpenAPI document; a body without one is named after its call.
+ * One API operation. Its output schema is not loose, so fields that the contract does not list are never sent. A schema's
+ * `title` is its name in the OpenAPI document; a body without one is named after its operation.
  */
 export const operation = (address: ApiRoute, tasks: readonly ApiTask[], summary: string) =>
   oc.$meta<OperationMeta>({ tasks }).route({ ...routeAt(address), summary })
 
 export const nothing = z.object({})
 
-/** A whole number in an address, where it arrives as text. */
+/** A whole number in a URL, where it arrives as text. */
 export const numberInQuery = (least: number, most: number) => z.coerce.number().int().min(least).max(most)
 
-/** An instant as a program may write it, with any offset. The services get it in UTC. */
+/** An instant as a client may send it, with any offset. The services receive it in UTC. */
 export const givenInstant = z.iso
   .datetime({
     offset: true,

@@ -54,7 +54,7 @@ const refund = z
   })
   .meta({ title: 'Refund' })
 
-/** A repeated call may get an answer that an earlier release has stored, so a new field needs a default. */
+/** A retried call may get a response stored by an earlier release, so any new field needs a default. */
 export const order = z
   .object({
     orderId: id,

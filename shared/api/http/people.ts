@@ -26,7 +26,7 @@ const customer = z
   })
   .meta({ title: 'Customer' })
 
-/** The answers of writing calls are stored, so they name a person only by id. */
+/** Responses to write calls are stored, so they identify a person only by id. */
 const named = customer.pick({ customerId: true })
 const whichCustomer = z.strictObject(named.shape)
 const signedIn = named

@@ -133,7 +133,7 @@ const change = z
   })
   .meta({ title: 'AvailabilityChange' })
 
-/** What a subscriber is sent: a change, or everything again if its position is no longer known. */
+/** A message to a subscriber: a change, or a full snapshot if the subscriber's position is no longer known. */
 const news = z.discriminatedUnion('type', [availability, change])
 export type ProgrammeUpdate = z.infer<typeof news>
 

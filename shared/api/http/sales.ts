@@ -111,7 +111,7 @@ const page = z
   .meta({ title: 'OrderPage' })
 
 const sell = ['sell'] as const
-/** A key for selling reads only the orders that it has made or paid. */
+/** A key with the `sell` task can read only the orders that it created or paid for. */
 const look = ['sell', 'read-sales'] as const
 
 export const salesOperations = {

@@ -16,14 +16,14 @@ const verdicts = [
   { says: text.yes, tone: 'text-ok' },
 ] as const
 
-/** Runs the checks before the doors open. Failed checks come first, each with what to do. */
+/** Runs the readiness checks. Failed checks are listed first, each with a suggested fix. */
 export function Findings() {
   const [findings, setFindings] = useState<readonly ReadinessFinding[]>()
   const { state, busy, run } = useAction(async () =>
     setFindings((await terminal.readiness.look({})).findings),
   )
   useEffect(() => void run(), [run])
-  // The finding on selling has said it already.
+  // The finding about sales already reports this.
   const isFull = findings?.some(({ about, state }) => about === 'selling' && state === 'full')
   const sorted = (findings ?? [])
     .filter(({ about }) => !isFull || about !== 'space')

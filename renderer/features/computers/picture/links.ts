@@ -1,13 +1,13 @@
 import type { VenueComputer } from '#shared/computers/topology'
 
-/** A computer with a node, or one whose node is due. */
+/** Whether a computer has a node or is due to get one. */
 export const holdsData = ({ role, node }: VenueComputer): boolean => role !== 'till' || node !== undefined
 
-/** One direction is enough, since a connection carries both. */
+/** One direction is enough, since connections are bidirectional. */
 export const areLinked = (one: VenueComputer, other: VenueComputer): boolean =>
   one.isOn && other.isOn && (one.reaches.includes(other.id) || other.reaches.includes(one.id))
 
-/** A line of the picture, in a box of 100 by 100. `feeds`: the leader sends its changes along it. */
+/** A line in the diagram, in a 100 × 100 box. `feeds` means that the leader replicates changes along it. */
 export interface TopologyLink {
   id: string
   path: string
@@ -17,7 +17,7 @@ export interface TopologyLink {
 const middleOf = (computer: VenueComputer, row: readonly VenueComputer[]) =>
   ((row.indexOf(computer) + 0.5) * 100) / row.length
 
-/** An arch over each pair of a row. One that feeds begins at the leader. */
+/** An arc between each pair of computers in a row. Replication arcs start at the leader. */
 export const archesOver = (row: readonly VenueComputer[]): TopologyLink[] =>
   row.flatMap((one, at) =>
     row.slice(at + 1).map((other, between): TopologyLink => {
@@ -36,7 +36,7 @@ export const archesOver = (row: readonly VenueComputer[]): TopologyLink[] =>
     }),
   )
 
-/** A line from each till that is on, up to each computer with data. */
+/** A line from each online till to each computer that stores data. */
 export const wiresBetween = (holders: readonly VenueComputer[], tills: readonly VenueComputer[]): TopologyLink[] =>
   tills
     .filter(({ isOn }) => isOn)

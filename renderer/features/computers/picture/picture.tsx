@@ -5,11 +5,11 @@ import { Tile } from './tile'
 interface PictureProps {
   topology: Topology
   chosenId?: string | undefined
-  /** Without it, the picture is only looked at. */
+  /** If omitted, the diagram is not interactive. */
   onChoose?: ((id: string) => void) | undefined
 }
 
-/** The computers with the data in one row, the other tills below them, and the links between them. */
+/** Draws the computers that store data in one row, the other tills below them, and the links between them. */
 export function Picture({ topology, chosenId, onChoose }: PictureProps) {
   const holders = topology.computers.filter(holdsData)
   const tills = topology.computers.filter(computer => !holdsData(computer))
@@ -45,7 +45,7 @@ const strokes: Record<TopologyLink['state'], string> = {
   down: 'stroke-danger-fill opacity-60 [stroke-dasharray:3_7]',
 }
 
-/** The tiles say in words which link is missing. */
+/** The tiles also describe any missing link in text. */
 function Wires({ wires }: { wires: TopologyLink[] }) {
   return (
     <svg

@@ -18,7 +18,7 @@ const looks: Record<Tone, { box: string; disc: string; ink: string }> = {
   neutral: { box: 'border-line-strong border-dashed', disc: 'bg-hover text-ink-soft', ink: 'text-ink-soft' },
 }
 
-/** While the venue sells, a healthy node is often a few changes behind. */
+/** During sales, even a healthy node is often a few changes behind. */
 const farBehind = 100
 
 function stateOf({ isOn, role, node, behind = 0 }: VenueComputer): { tone: Tone; says: string } {
@@ -62,7 +62,7 @@ interface TileProps {
   onChoose: ((id: string) => void) | undefined
 }
 
-/** One computer: its till, its role, and how its node is. */
+/** Shows a computer's till, role and node status. */
 export function Tile({ topology, computer, isChosen, onChoose }: TileProps) {
   const { id, name, till, isThis } = computer
   const timeZone = useTimeZone()

@@ -16,10 +16,13 @@ import { UnlockForm } from './unlock-form'
 
 const text = standstillText
 
-/** The till forgets a manager's password after this time. */
+/** How long a manager's password keeps the till unlocked. */
 const unlockedMs = 15 * 60_000
 
-/** The ways out of a standstill. It fills the window, since the session and the till may end on the way. */
+/**
+ * The options for recovering from an outage. Fills the window, because the session may end and the till may stop during
+ * the repair.
+ */
 export function RepairScreen() {
   const { topology, repair } = useComputers()
   const timeZone = useTimeZone()
@@ -31,7 +34,7 @@ export function RepairScreen() {
     return () => clearTimeout(timer)
   }, [isUnlocked])
   if (!topology?.stop) return null
-  // The computer first listens for the others, and reports its take-over only then.
+  // The computer checks for the other computers first, and only then reports that it is failing over.
   const stop: Stop = takeOver.busy ? { is: 'taking-over' } : topology.stop
   const address = topology.computers.find(({ isThis }) => isThis)?.address
   const code = (
@@ -46,7 +49,7 @@ export function RepairScreen() {
           <div className="grow">
             <h1 className="font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
             <p role="status" className="text-ink-soft">
-              {/* Whoever takes over must switch the other computer off, and not on. */}
+              {/* For a failover the other computer must be switched off, so hide the advice to switch it on. */}
               {!(isUnlocked && stop.is === 'switch-on') && stopWords({ topology, stop }, timeZone).says}
             </p>
           </div>

@@ -16,7 +16,7 @@ import type { StandstillState } from './use-standstill'
 
 const text = standstillText
 
-/** The stop, above the sign-in and above every screen of the staff. */
+/** The outage banner, shown above the sign-in page and every staff screen. */
 export function StopBanner({ topology, stop, children }: PropsWithChildren<StandstillState>) {
   const { says, more, link } = stopWords({ topology, stop }, useTimeZone())
   return (
@@ -30,7 +30,7 @@ export function StopBanner({ topology, stop, children }: PropsWithChildren<Stand
   )
 }
 
-/** The stop, at a till that cannot start because of it. */
+/** The outage screen, shown when the outage prevents a till from starting. */
 export function StopScreen({ topology, stop }: StandstillState) {
   const { says, more, link } = stopWords({ topology, stop }, useTimeZone())
   return (
@@ -75,7 +75,10 @@ function RepairLink({ words }: { words: string }) {
 
 const sellHere = async () => void (await terminal.standstill.sellHere())
 
-/** The two answers to whether anybody has gone on elsewhere. Waiting changes nothing, so it can be taken back. */
+/**
+ * The two answers to whether the venue has resumed sales on another computer. Waiting has no side effects, so that choice
+ * can be undone.
+ */
 function Answers({ names }: { names: string[] }) {
   const [waits, setWaits] = useState(false)
   const { state, busy, run } = useAction(sellHere)

@@ -6,7 +6,7 @@ import type { StandstillState } from './use-standstill'
 
 const text = standstillText
 
-/** What a stop says, what it adds, and the words of the link to its repair. */
+/** The text for an outage: the main message, further details and the label of the repair link. */
 export function stopWords(
   { topology, stop }: StandstillState,
   timeZone: string,
@@ -38,8 +38,8 @@ export function stopWords(
   }
 }
 
-/** This computer no longer belongs to the venue, so anybody may give it a code. */
+/** This computer no longer belongs to the venue, so any user may enter a join code. */
 export const needsCode = ({ is }: Stop): boolean => is === 'shut-out' || is === 'clone'
 
-/** The stop ends without anybody's help. */
+/** Whether the outage will end without intervention. */
 export const isPassing = ({ is }: Stop): boolean => is === 'starting' || is === 'taking-over'

@@ -21,7 +21,7 @@ async function takeOver(): Promise<void> {
     await terminal.standstill.takeOver()
     setRepair(null)
   } catch (failure) {
-    // The till has forgotten the password, as it does with a new connection.
+    // The till has locked again, which happens when it reconnects.
     if (isRefusal(failure, 'FORBIDDEN') || isRefusal(failure, 'NOT_SIGNED_IN')) setRepair('locked')
     throw failure
   }
@@ -29,7 +29,7 @@ async function takeOver(): Promise<void> {
 
 export const useTakeOver = () => useAction(takeOver)
 
-/** The decision to go on at this computer, or the name of the computer where it can be made. */
+/** Offers to fail over to this computer, or names the computer where a failover is possible. */
 export function TakeOverCard({
   topology,
   stop,

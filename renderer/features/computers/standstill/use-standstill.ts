@@ -2,7 +2,7 @@ import type { Stop, Topology } from '#shared/computers/topology'
 import { useComputers } from '../../../stores/computers'
 import { useLasting } from '../../../ui/use-lasting'
 
-/** An election, or an ordinary start, is over by then. */
+/** Long enough for a leader election or a normal start-up to finish. */
 const quietMs = 8_000
 
 export interface StandstillState {
@@ -10,7 +10,7 @@ export interface StandstillState {
   stop: Stop
 }
 
-/** Why the venue's computers cannot sell, once that is worth telling. */
+/** Why the venue's computers cannot sell, once the outage is worth reporting. */
 export function useStandstill(): StandstillState | undefined {
   const topology = useComputers(({ topology }) => (topology?.stop ? topology : undefined))
   const isStarting = topology?.stop?.is === 'starting'

@@ -16,7 +16,7 @@ const sources = (['counter', 'telephone', 'letter'] as const).map(value => ({
   label: text.answered(text.sources[value]),
 }))
 
-/** What a customer has agreed to. An answer is stored at once, with today's date and the chosen source. */
+/** A customer's consents. Each answer is saved immediately, with today's date and the selected source. */
 export function ConsentCard({ person, reload }: { person: Profile; reload(): Promise<void> }) {
   const timeZone = useTimeZone()
   const [source, setSource] = useState<ConsentSource>('counter')

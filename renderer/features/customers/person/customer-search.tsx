@@ -9,15 +9,18 @@ import { customersText } from '../../../ui/text/later'
 
 interface CustomerSearchProps {
   label: string
-  /** Those who cannot be chosen. */
+  /** Customers to exclude from the results. */
   without: readonly { username: string }[]
-  /** Shown until something is typed. */
+  /** Suggestions shown until the user types. */
   offered?: readonly BuyerName[] | undefined
   onChoose(customer: BuyerName): void
   onClose(): void
 }
 
-/** Finds another customer. Enter chooses the first of those that are shown for the typed text; in the empty field it only leads to the offers. */
+/**
+ * Searches for another customer. Enter selects the first result for the typed text; if the field is empty, it only moves
+ * the focus to the suggestions.
+ */
 export function CustomerSearch({ label, without, offered = [], onChoose, onClose }: CustomerSearchProps) {
   const [typed, setTyped] = useState('')
   const { found, failure } = useCustomers(typed)

@@ -36,10 +36,10 @@ function draftOf(person: Profile): CustomerDraft {
   }
 }
 
-/** What the venue knows of a customer. Only the fields that were typed in are sent, and they survive a refusal. */
+/** A customer's details. Only edited fields are sent, and the edits are kept if the save is rejected. */
 export function DetailsCard(props: {
   person: Profile
-  /** The email address of a double, which is used while the customer has none. */
+  /** The email address of a merged duplicate, used as a fallback while the customer has none. */
   otherEmail: string | undefined
   reload(): Promise<void>
   onEdited(isEdited: boolean): void
@@ -59,7 +59,7 @@ export function DetailsCard(props: {
     const wanted = Object.fromEntries(changes.map(([field, value]) => [field, value.trim()]))
     const stored = { ...seen, email: person.email ?? '' }
     await terminal.customerRecords.change({ username: person.username, seen: stored, wanted }).finally(reload)
-    // What was typed while the answer was on its way stays.
+    // Keep any edits made while the request was in flight.
     setTyped(now => (now === typed ? undefined : now))
     setSaved(true)
   })

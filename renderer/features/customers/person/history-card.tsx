@@ -17,7 +17,7 @@ import { ordersText, customersText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useAnswer } from '../use-answer'
 
-/** Every order of a customer and their doubles, the newest first. */
+/** All orders of a customer and their merged duplicates, newest first. */
 export function HistoryCard({ username }: { username: string }) {
   const pageAfter = useCallback(
     (after?: string) => terminal.orders.find({ of: { by: 'buyer', username }, after }),
@@ -28,7 +28,7 @@ export function HistoryCard({ username }: { username: string }) {
   const pages = first.answer ? [first.answer, ...further] : []
   const next = pages.at(-1)?.next
   const more = useAction(async () => setFurther([...further, await pageAfter(next)]))
-  // An order that was made between two pages pushes another onto both.
+  // Deduplicate, because an order placed between two page loads makes a row appear on both pages.
   const rows = new Map(pages.flatMap(page => page.rows).map(row => [row.orderId, row]))
   return (
     <Card title={text.history}>
@@ -59,7 +59,7 @@ function Row({ row }: { row: OrderRow }) {
       : [],
   )
   const seasons = (row.seasons ?? []).map(({ name, count }) => `${count} × ${named(name)}`)
-  // A long line is cut off, so a donation stands before the dates.
+  // Long lines are truncated, so show a donation before the dates.
   const isGiftFirst = row.donatedMinor !== undefined
   const backMinor = paidBackMinor(row)
   return (

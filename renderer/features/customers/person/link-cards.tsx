@@ -26,7 +26,7 @@ interface LinkCardProps {
 
 const body = 'grid grid-cols-1 gap-2 px-4 py-3'
 
-/** Runs a change of links, closes the search, and shows the customer anew. */
+/** Applies a change to the customer's links, closes the search and reloads the customer. */
 function useLinking(reload: LinkCardProps['reload']) {
   const [isSearching, setSearching] = useState(false)
   const action = useAction(async (change: () => Promise<unknown>) => {
@@ -82,7 +82,7 @@ export function HouseholdCard({ view: { person, household }, reload }: LinkCardP
   )
 }
 
-/** The records that were merged into this customer, and those that may be further doubles. */
+/** The records merged into this customer, and other possible duplicates. */
 export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps) {
   const text = customersText.doubles
   const { username, name, email = '', phone = '' } = person
@@ -165,7 +165,7 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
   )
 }
 
-/** Somebody who may be the same person, with what tells the two apart. */
+/** A possible duplicate, with the details that distinguish the two records. */
 function LikelyDouble({ person: { username, name, email, phone } }: { person: BuyerName }) {
   const timeZone = useTimeZone()
   const { answer } = useAnswer(

@@ -14,7 +14,10 @@ interface MergeQuestionProps {
   onClose(): void
 }
 
-/** Asks before a merge with a registered account. The focus is on *Cancel*, so that a second Enter confirms nothing. */
+/**
+ * Asks for confirmation before merging with a registered account. *Cancel* has the focus, so that a second Enter cannot
+ * confirm by accident.
+ */
 export function MergeQuestion({ double, question, onConfirm, onClose }: MergeQuestionProps) {
   const { what, next } = failureSentence(question)
   return (

@@ -26,7 +26,7 @@ import { SubscriptionsCard } from './subscriptions-card'
 
 const column = 'grid min-w-0 grid-cols-1 content-start gap-3'
 
-/** One customer. The address of a double shows the customer that it was merged into. */
+/** The page for one customer. The URL of a duplicate shows the customer it was merged into. */
 export function PersonPage({ username }: { username: string }) {
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
@@ -56,7 +56,7 @@ export function PersonPage({ username }: { username: string }) {
   const { person, doubles } = view
   const otherEmail = doubles.find(({ email }) => email)?.email
   const goTo = (part: string) => () => navigate(`${personPath(person.username)}/${part}`)
-  // A sale that is under way keeps its buyer.
+  // A sale in progress keeps its buyer.
   const canSell = !isEdited && !isSelling
   const sellTo = () => {
     const { username: buyer, name, accessNeeds } = person

@@ -21,7 +21,7 @@ const numbersShown = 8
 const newest = (numbers: readonly string[]) =>
   [...numbers.slice(0, numbersShown), ...(numbers.length > numbersShown ? ['…'] : [])].join(', ')
 
-/** Says what an erasure deletes and keeps, and carries it out. Afterwards only this page still knows the name. */
+/** Explains what an erasure deletes and keeps, then performs it. Afterwards the name exists only in this page's state. */
 export function ErasurePage({ username }: { username: string }) {
   const [operationId] = useState(newId)
   const [done, setDone] = useState<Erasure>()
@@ -37,7 +37,7 @@ export function ErasurePage({ username }: { username: string }) {
   const erasing = useAction(async () => {
     const told = await terminal.customerRecords.erase({ username, operationId })
     setSearched('')
-    // After a lost answer, or after another till, nothing was left to erase.
+    // The result is empty if another till, or an earlier attempt whose response was lost, has already erased the data.
     setDone(told.fields.length > 0 ? told : plan && { ...plan, at: told.at })
   })
   const erasure = done ?? plan

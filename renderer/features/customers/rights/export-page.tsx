@@ -28,7 +28,7 @@ function save(all: PersonExport): void {
 const tally = (words: readonly string[]) =>
   [...new Set(words)].map(word => [word, words.filter(one => one === word).length] as const)
 
-/** Everything that is stored about a customer, as a page to print and as a file for programs. */
+/** All data stored about a customer, as a printable page and a machine-readable file. */
 export function ExportPage({ username }: { username: string }) {
   const timeZone = useTimeZone()
   const { answer: all, state } = useAnswer(

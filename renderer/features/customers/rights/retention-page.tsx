@@ -14,7 +14,7 @@ import { useAnswer } from '../use-answer'
 const text = customersText.retention
 const ask = () => terminal.customerRecords.retention()
 
-/** The venue's rule for how long names are kept. */
+/** The venue's retention policy for customer names. */
 export function RetentionPage() {
   const { answer, state, reload } = useAnswer(ask)
   return (

@@ -5,7 +5,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { customersText } from '../../../ui/text/later'
 
-/** A page for the customer, which looks the same on the screen and on paper. */
+/** A document for the customer that looks the same on screen and in print. */
 export function Sheet({ title, at, children }: { title: string; at: string; children: ReactNode }) {
   const venue = useTerminal(state => state.welcome?.venueName)
   const timeZone = useTimeZone()
@@ -20,7 +20,7 @@ export function Sheet({ title, at, children }: { title: string; at: string; chil
   )
 }
 
-/** A heading with its lines; nothing if there are none. */
+/** A heading followed by its lines. Renders nothing if there are no lines. */
 export function Lines({ title, lines }: { title: string; lines: readonly (string | false | undefined)[] }) {
   const shown = [...new Set(lines.filter(line => typeof line === 'string'))]
   if (shown.length === 0) return null
@@ -38,7 +38,7 @@ export function Lines({ title, lines }: { title: string; lines: readonly (string
   )
 }
 
-/** Keeps a text that runs from right to left from turning the sentence around it. */
+/** Isolates right-to-left text so that it does not reorder the surrounding sentence. */
 export const isolated = (text: string) => `\u2068${text}\u2069`
 
 export function PrintButton() {

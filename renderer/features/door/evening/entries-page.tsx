@@ -93,7 +93,7 @@ const columnsIn = (timeZone: string, namesDay: boolean): DataTableColumn<DoorExc
   },
 ]
 
-/** What all doors have done at a performance, and the way to this till's. */
+/** A performance's admissions across all doors, with a link to this till's door screen. */
 export function EntriesPage({ event }: { event: EventSummary }) {
   const { eventId, postponedFrom } = event
   const [, navigate] = useLocation()

@@ -9,7 +9,7 @@ import { useNow } from '../../../ui/use-now'
 import { seatWords, text } from '../words'
 
 const words = text.noShows
-/** Each reading takes all of the performance's orders, so it does not follow each scan. */
+/** Each refresh reads all of the performance's orders, so poll instead of updating on every scan. */
 const readEveryMs = 15_000
 const rowsShown = 1_000
 
@@ -40,7 +40,7 @@ const columns: DataTableColumn<NoShow>[] = [
   },
 ]
 
-/** Who has paid and not come, by name. */
+/** Customers who have paid but not arrived, sorted by name. */
 export function NoShows({ eventId }: { eventId: string }) {
   const { answer, state } = useRead(
     () => terminal.entries.noShows({ eventId }),

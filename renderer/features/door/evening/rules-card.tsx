@@ -42,7 +42,7 @@ export function RulesCard({ eventId, entries }: { eventId: string; entries: Door
   )
 }
 
-/** It is saved with Enter, and when the user leaves the field or the page. What could not be saved stays in the field. */
+/** Saves on Enter and when the user leaves the field or page. If saving fails, the text stays in the field. */
 function Question({
   priceType,
   name,

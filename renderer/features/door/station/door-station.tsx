@@ -9,7 +9,7 @@ import { Scanning } from './scanning'
 import { Setup } from './setup'
 import { useDoorState } from './use-door'
 
-/** The door at its till. `?for=` names the performance that the user came from, and `?setup` shows the form. */
+/** The door screen on a till. `?for=` identifies the performance that the user came from, and `?setup` shows the set-up form. */
 export function DoorStation() {
   const [, navigate] = useLocation()
   const asked = new URLSearchParams(useSearch())
@@ -18,7 +18,7 @@ export function DoorStation() {
   useHelpTopic('counter/door')
   const eventId = asked.get('for') ?? state?.choice?.eventId
   const endSetup = () => {
-    // The usher may have left before the till answered.
+    // The usher may have navigated away before the till responded.
     if (window.location.hash.startsWith(`#${doorPath}`)) navigate(doorPath, { replace: true })
   }
   const leave = (

@@ -2,7 +2,7 @@ import { KeyedButton } from '../../../ui/keyed-button'
 import { dotted, seatWords, text } from '../words'
 import type { LastPassage } from './use-door'
 
-/** Names the last people who went through, so that the usher sees whom she takes back. */
+/** Names the last people scanned, so that the usher can see whose scan would be undone. */
 export function LastPassageBar({ last, onTakeBack }: { last: LastPassage; onTakeBack(): void }) {
   const { way, verdicts, back } = last
   const { name, seat } = verdicts[0] ?? {}

@@ -26,18 +26,18 @@ interface Props {
 export const longestName = 30
 export const longestCode = 400
 const longestSearch = 80
-/** What a slow scanner, or any on a busy computer, leaves in the field. */
+/** Matches a barcode typed into the field by a slow scanner, or by any scanner on a busy computer. */
 const typedCode = new RegExp(`[a-z\\d]{${longestName + 1},}`, 'i')
 
 const rowLook =
   'grid min-h-12 w-full content-center rounded-control border px-3 py-1 text-left hover:bg-hover'
 const plainRow = 'border-line bg-surface'
-/** A scanner's keys come faster, and so ask nothing. */
+/** Debounce delay. A scanner types faster than this, so it triggers no search. */
 const typingMs = 60
 
 const seatsShown = 6
 
-/** Whoever was let in unpaid is in all the same. */
+/** Customers admitted without paying still count as inside. */
 function statusOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
   const inside = tickets.filter(({ used }) => used).length
   const howMany = tickets.length > 0 && text.find.inside(inside, tickets.length)
@@ -45,7 +45,7 @@ function statusOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
   return dotted(needsNoScan ? text.find.needsNoScan : howMany)
 }
 
-/** Finds people without a ticket in their hand. The field takes the focus at the first letter, and not before. */
+/** Finds customers who have no ticket to show. The field takes the focus only when the first letter is typed. */
 export function PartySearch({
   begunWith,
   only,
@@ -67,7 +67,7 @@ export function PartySearch({
   const { parties = [] } = answer ?? {}
   const calledOff =
     answer?.calledOff?.filter(order => !parties.some(({ number }) => number === order.number)) ?? []
-  // An Enter that is faster than the answer opens the party when that comes.
+  // If Enter is pressed before the results arrive, open the party when they do.
   const isEntered = isOpened && answer?.sought === typed
   const party = isEntered && !answer.isOldCode ? parties[at] : undefined
   const isCodeEntered = isEntered && answer.isOldCode
@@ -90,7 +90,7 @@ export function PartySearch({
     { keepsFocus: true },
   )
 
-  /** The field must be there before the key that is being pressed arrives. */
+  /** Render the field synchronously, so that it receives the current key press. */
   function searchInstead(begun: string) {
     flushSync(() => {
       setTyped(begun)
@@ -124,7 +124,7 @@ export function PartySearch({
         onKeyDown={event => {
           const code = typedCode.exec(typed)?.[0]
           if (event.key !== 'Enter' && !(code && event.key === 'Tab')) return
-          // Or this same key would press the button that takes the focus.
+          // Otherwise this key press would also activate the button that receives the focus.
           event.preventDefault()
           if (code) props.onChosen({ readings: [code] })
           else setIsOpened(true)
@@ -185,16 +185,19 @@ export function PartySearch({
 
 interface PartyProps extends Props {
   party: DoorParty
-  /** The tickets that a scanned barcode stands for. The party's others have papers of their own. */
+  /** The tickets covered by a scanned barcode. The rest of the party have their own printed tickets. */
   only?: readonly string[] | undefined
   onBack(): void
-  /** The usher types something that is no number of these people. `begun` is what she typed before this key. */
+  /**
+   * Called when the usher types anything other than the number of a person in this party. `begun` is the text typed
+   * before this key.
+   */
   onOther(begun: string): void
 }
 
 function Party({ party, only, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
   const { orderId, eventId, name, number, isPaid, tickets } = party
-  // A blank is in already.
+  // A manual ticket counts as already admitted.
   const awaited = tickets.filter(
     ({ used, ticketId }) =>
       Boolean(used || party.needsNoScan) === (way === 'out') && (only?.includes(ticketId) ?? true),

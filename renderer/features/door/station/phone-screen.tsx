@@ -6,10 +6,10 @@ import { Scanning } from './scanning'
 import { useDoorState } from './use-door'
 import { Light } from './verdict-panel'
 
-/** A phone that has left the Wi-Fi's reach keeps its connection for minutes, and hears nothing on it. */
+/** A phone that goes out of Wi-Fi range keeps its connection open for minutes without receiving anything. */
 const silentAfterMs = 4_000
 
-/** The door on a phone. It asks the till about everything, and stores nothing. */
+/** The door screen on a phone. It sends every request to the till and stores nothing. */
 export function PhoneScreen() {
   const state = useDoorState()
   const isConnected = useConnection(({ status }) => status === 'connected')
@@ -19,7 +19,7 @@ export function PhoneScreen() {
     return () => clearTimeout(timer)
   }, [state])
   const lost = (!isConnected || stale === state) && text.lost.phone
-  // What was scanned for one performance cannot be taken back at the next one's door.
+  // The `key` resets the screen, so that a scan for one performance cannot be undone at the next.
   if (state)
     return (
       <div className="contents [&_kbd]:hidden">

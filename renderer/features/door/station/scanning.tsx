@@ -18,13 +18,13 @@ export const isLongerThanName = (_field: unknown, { codes }: ScannerBurst) => (c
 
 interface ScanningProps {
   state: DoorState
-  /** What to do, while the till cannot be reached. */
+  /** The instructions to show while the till is unreachable. */
   lost: string | false
-  /** Further buttons in the head. */
+  /** Additional buttons for the header. */
   children?: ReactNode
 }
 
-/** The door's screen, at the till and on a phone. */
+/** The door screen, used on both the till and a phone. */
 export function Scanning({ state, lost, children }: ScanningProps) {
   const { choice, performances, timeZone, tally, heads, isAlone, listAt, waiting, scansOut } = state
   const performance = state.postponed ?? performances.find(({ eventId }) => eventId === choice?.eventId)

@@ -26,15 +26,15 @@ export const signals: Record<DoorResult, Signal> = {
 
 export const isThrough = ({ result }: DoorVerdict): boolean => result === 'admitted' || result === 'out'
 
-/** An order's number was scanned. The usher then chooses among its party. */
+/** Whether an order number was scanned. The usher then selects people from that order's party. */
 export const isOfNumber = ({ result, seat }: DoorVerdict): boolean =>
   result === 'receipt' || (result === 'unpaid' && !seat)
 
-/** How many others of a party wait behind its one barcode, once its first guest is in. */
+/** The number of other people covered by a party's shared barcode, once the first has been admitted. */
 export const companionsOf = ({ result, companions = [] }: DoorVerdict): number =>
   result === 'admitted' || result === 'already-in' ? companions.length : 0
 
-/** Of a party's verdicts, the one that the usher must deal with. */
+/** The verdict in a party that needs the usher's attention. */
 export const leading = (verdicts: readonly DoorVerdict[]) => verdicts.find(one => !isThrough(one)) ?? verdicts[0]
 
 const tunes: Record<Signal, { hertz: number[]; seconds: number; type: OscillatorType }> = {
@@ -46,7 +46,7 @@ const tunes: Record<Signal, { hertz: number[]; seconds: number; type: Oscillator
 
 let audio: AudioContext | undefined
 
-/** Opening the loudspeaker takes longer than a scan may, and a phone allows it only at a touch or a key. */
+/** Initialises audio in advance, because doing so is too slow for a scan and phones allow it only on a touch or key press. */
 export function readySound(): AudioContext {
   audio ??= new AudioContext()
   if (audio.state !== 'running') audio.resume().catch(() => {})

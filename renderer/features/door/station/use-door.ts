@@ -6,14 +6,14 @@ import { followStates } from '../../../stores/follow-states'
 import { isCallFailure, pause, terminal } from '../../../transport'
 import { isThrough, leading, signals, sound } from './signal'
 
-/** The door's state. It is a new object every second. */
+/** The door's state. A new object is returned every second. */
 export function useDoorState(): DoorState | undefined {
   const [state, setState] = useState<DoorState>()
   useEffect(() => followStates(signal => terminal.door.state(undefined, { signal }), setState), [])
   return state
 }
 
-/** A scanned code, or some of a party. */
+/** A scanned code, or selected members of a party. */
 export type Who = { readings: string[] } | { orderId: string; eventId: string; ticketIds: string[] }
 
 interface DoorRequest {
@@ -23,15 +23,15 @@ interface DoorRequest {
 }
 
 export interface DoorAnswer extends DoorRequest {
-  /** Empty if the till has not answered. */
+  /** Empty if the till has not responded. */
   verdicts: DoorVerdict[]
 }
 
 const answerWithinMs = 3_000
-/** A green that stays would let the next guest in on a scan that failed. */
+/** Green must time out, or it would admit the next customer after a failed scan. */
 const greenForMs = 8_000
 
-/** What the till answers, or nothing if it fails or is late. */
+/** Returns the till's response, or undefined on failure or timeout. */
 async function inTime<T>(call: Promise<T>) {
   const waiting = new AbortController()
   const said = await Promise.race([call, pause(answerWithinMs, waiting.signal)]).catch((failure: unknown) => {
@@ -41,22 +41,25 @@ async function inTime<T>(call: Promise<T>) {
   return said
 }
 
-/** The last people whom this screen let through. `back` says how taking that back has ended. */
+/** The last people this screen let through. `back` is the outcome of undoing that scan. */
 export interface LastPassage extends Pick<DoorAnswer, 'scanId' | 'way' | 'verdicts'> {
   back?: 'done' | 'unanswered' | 'overtaken'
 }
 
-/** It outlasts a visit to the door's set-up, unless another performance was chosen there. */
+/** Kept across a visit to the door's set-up page, unless a different performance is selected there. */
 let kept: { eventId: string | undefined; last: LastPassage | undefined } | undefined
 
-/** Asks the till about people, and keeps its last answer. */
+/** Sends admission requests to the till and keeps the latest response. */
 export function useAnswers(eventId: string | undefined) {
   const [answer, setAnswer] = useState<DoorAnswer>()
   const [last, setLast] = useState(kept?.eventId === eventId ? kept?.last : undefined)
   useEffect(() => {
     kept = { eventId, last }
   }, [eventId, last])
-  /** The till may have let these in. Asked again under the same id, it says so instead of "already in". */
+  /**
+   * Scans that the till may already have admitted. A retry with the same id returns the original result instead of
+   * "already in".
+   */
   const unanswered = useRef(new Map<string, string>())
   const asked = useRef(0)
 

@@ -9,7 +9,7 @@ import { dotted, passedWords, performanceWords, seatWords, text } from '../words
 import { companionsOf, isOfNumber, isThrough, leading, signals } from './signal'
 import type { DoorAnswer } from './use-door'
 
-/** A traffic light has the same colours in both themes. */
+/** Like a traffic light, these colours are the same in both themes. */
 const looks = {
   go: { Icon: Check, colours: 'bg-[#0b7a45] text-[#fff]' },
   out: { Icon: LogOut, colours: 'bg-[#1f4fd6] text-[#fff]' },
@@ -21,7 +21,7 @@ const looks = {
 
 const seatsShown = 4
 
-/** The large field of colour, with its word. */
+/** The large coloured panel and its label. */
 export function Light({
   is,
   word,
@@ -47,7 +47,7 @@ export function Light({
   )
 }
 
-/** The words for a ticket that has gone without a refund. */
+/** The label for a ticket that was invalidated without a refund. */
 const withoutRefund = ({ result, isWithdrawn, isReleased }: DoorVerdict) =>
   result !== 'refunded' ? undefined : isWithdrawn ? text.withdrawn : isReleased ? text.released : undefined
 

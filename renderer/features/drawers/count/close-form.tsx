@@ -23,7 +23,10 @@ const text = drawerText.closing
 const closeKey = 'Alt+Z'
 const useUnsaved = unsavedDrafts<{ rest?: string; note?: string }>()
 
-/** Closes a counted shift. Enter, which led through the count, does not: a closed shift never opens again. */
+/**
+ * Closes a counted shift. Enter steps through the count but does not submit this form, because a closed shift cannot be
+ * reopened.
+ */
 export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: boolean; onAgain(): void }) {
   const { currency } = shift
   const [, navigate] = useLocation()

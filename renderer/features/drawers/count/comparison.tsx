@@ -17,16 +17,16 @@ interface ComparisonProps {
   venue: DrawersState
   result: Extract<CountResult, { is: 'counted' }>
   onAgain(): void
-  /** The books have changed, so the same count must be compared anew. */
+  /** Called when the expected totals have changed, so the same count must be compared again. */
   onBooked(): void
-  /** Stands below the form. */
+  /** Shown below the form. */
   children: ReactNode
 }
 
-/** The count may have been scrolled to its last line. */
+/** Scrolls back to the top, since the count form may have been scrolled to the bottom. */
 const showTop = (element: HTMLElement | null) => void element?.scrollIntoView()
 
-/** What the drawer should hold, beside what was counted, and what may explain a difference. */
+/** Shows the expected and counted amounts side by side, with possible reasons for a difference. */
 export function Comparison({ venue, result, onAgain, onBooked, children }: ComparisonProps) {
   const { shift, report, causes } = result
   const words = paperWords(venue)

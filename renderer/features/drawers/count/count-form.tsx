@@ -19,11 +19,11 @@ interface CountFormProps {
   busy: boolean
   onType(part: Partial<CountDraft>): void
   onCounted(counted: CountedCash): void
-  /** Stands beside the column. */
+  /** Shown beside the column. */
   children: ReactNode
 }
 
-/** Notes and coins. Enter goes to the next line, and after the last one sends the count. */
+/** The form for counting notes and coins. Enter moves to the next line, or submits the count on the last line. */
 export function CountForm({
   toCount,
   draft: { typed, isSum },

@@ -27,12 +27,12 @@ interface CountLineProps {
   line: CashCountLine
   typed: CashCountInputs
   readOnly: boolean
-  /** What the form as a whole has against this line. */
+  /** A form-level validation error for this line. */
   problem: string | undefined
   onValue(value: string): void
 }
 
-/** One note, coin or total, with what it comes to. What cannot be read is marked as it is typed. */
+/** One note, coin or total, with its value. Invalid input is flagged as the user types. */
 export function CountLine({ line, typed, readOnly, problem, onValue }: CountLineProps) {
   const id = useId()
   const isAmount = line.is === 'sum' || line.is === 'machine'

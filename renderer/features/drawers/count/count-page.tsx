@@ -29,7 +29,7 @@ import { type CountDraft, useCountDraft } from './use-count-draft'
 
 const text = drawerText.counting
 
-/** Counts a shift blind, then compares and closes it. */
+/** Runs a blind count of a shift, then compares the result and closes the shift. */
 export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift }) {
   const mark = markOf(shift)
   const { draft, change, isOld } = useCountDraft(shift)
@@ -65,8 +65,9 @@ export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift 
 
   const canSell = shift.drawer !== safe && shift.state !== 'counting'
   const isReminded = reminders > 0 && canSell
-  // From the first figure on, the shift is paused, so it can still be resumed. If this fails, the count itself takes the tray out.
-  // It stays in for the reminder of a card refund, which is booked to the shift in this till.
+  // Entering the first figure pauses the shift, so it can still be resumed. If pausing fails, submitting the count takes
+  // the tray out. The tray stays in while there is a card refund reminder, because that refund is posted to the shift in
+  // this till.
   const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
   function onType(part: Partial<CountDraft>) {
     change({ ...part, sent: undefined })

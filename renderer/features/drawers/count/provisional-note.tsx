@@ -5,7 +5,7 @@ import { drawerPaperText, drawerText } from '../../../ui/text/later'
 import { PaperNumbersFirst } from '../paper-numbers-form'
 import { PaperButtons } from '../report/paper-buttons'
 
-/** A count that waits in this till until the cluster answers. */
+/** A count that is queued on this till until the cluster is reachable. */
 export function ProvisionalNote({ count: { counted, shift } }: { count: ProvisionalCount }) {
   const sums = Object.entries(counted.cash).map(([currency, minor]) => formatMoney(minor, currency))
   return (

@@ -22,7 +22,7 @@ import { mayPrint } from '../../paper/shown-job'
 
 const text = drawerText.stillOpen
 
-/** What a shift's tills have left unfinished. Each kind has a key, which settles the first of its kind. */
+/** Lists unfinished work on a shift's tills. Each kind has a shortcut that resolves its first item. */
 export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }) {
   const { openPayments, openRefunds = [] } = toCount
   const [, navigate] = useLocation()
@@ -36,7 +36,7 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
 
   const isTillEmpty = useDrawers()?.here === undefined
   const answering = useAction(async (orderId: string) => {
-    // Cash may take the card's place, so the tray goes back in first.
+    // The card payment may be replaced by cash, so put the tray back in first.
     if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
       await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
     const order = paying.find(order => order.orderId === orderId && order.status === 'paying')

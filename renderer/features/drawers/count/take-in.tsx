@@ -9,7 +9,7 @@ import { formatMoney } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
-/** Books cash that moved without a shift to the drawer that is being counted. */
+/** Posts cash that was handled outside a shift to the drawer being counted. */
 export function TakeIn({ shift, cash, onDone }: { shift: Shift; cash: LooseCash; onDone(): void }) {
   const { till, currency, amountMinor } = cash
   const [operationId] = useState(newId)

@@ -6,11 +6,11 @@ import { recalled } from '../../../sale/till-store'
 
 const countDraft = z.object({
   typed: z.record(z.string(), z.string()),
-  /** The cash is typed as one sum. */
+  /** The cash is entered as a single total. */
   isSum: z.boolean(),
-  /** How often the tray had been put into a till when the last figure was typed. */
+  /** How many times the tray had been put into a till when the last figure was entered. */
   stints: z.number().optional(),
-  /** The count that was sent. Sent again with its id, it is recorded once, and compared anew. */
+  /** The submitted count. Resending it with the same id repeats the comparison without recording it twice. */
   sent: z.object({ operationId: id, counted }).optional(),
 })
 export type CountDraft = z.infer<typeof countDraft>
@@ -19,7 +19,7 @@ const nameOf = ({ number, openedAt }: Shift) => `ticketcd.count.${number}.${open
 
 export const forgetCountDraft = (shift: Shift): void => localStorage.removeItem(nameOf(shift))
 
-/** A shift's count as it is typed. It survives a look at an order, and the end of the application. */
+/** The draft of a shift's count. It survives navigating to an order and restarting the application. */
 export function useCountDraft(shift: Shift) {
   const { stints } = shift
   const name = nameOf(shift)

@@ -14,7 +14,7 @@ import { MovementForm } from '../movement-form'
 import { drawerAt } from '../rules/trays'
 import { useSinceClosing } from './use-since-closing'
 
-/** Corrects a closed shift with a movement of the safe, where its takings went. Then it offers the slip. */
+/** Corrects a closed shift with a movement on the safe, which now holds its takings, then offers to print the slip. */
 export function Correction(props: {
   venue: DrawersState
   closing: Closing

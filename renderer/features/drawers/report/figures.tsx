@@ -9,7 +9,7 @@ const looks: Record<NonNullable<DocumentLine['look']>, string> = {
   code: 'font-mono text-ink-soft text-meta',
 }
 
-/** A section of a report: what, how many, how much. */
+/** A report section with a label, count and amount on each line. */
 export function Figures({ title, lines }: DocumentSection) {
   return (
     <Card title={title} className="break-inside-avoid">

@@ -7,7 +7,7 @@ import { useRead } from '../../../ui/use-latest'
 
 const text = cardTerminalText.day
 
-/** The ends of day that card terminals made after a Z report was sealed, for the manager who approves it. */
+/** Shows the approving manager any end-of-day settlements that card terminals ran after the Z report was sealed. */
 export function LaterCardDays({ closing: { shift, cardDays: sealed = [] } }: { closing: Closing }) {
   const { answer } = useRead(() => terminal.drawers.days({ from: shift.day, until: shift.day }), shift.day)
   return cardDaysOf(shift, answer?.cardDays ?? [])

@@ -9,7 +9,7 @@ import { useSinceClosing } from './use-since-closing'
 
 const text = drawerText.since
 
-/** What has been corrected since a Z report was sealed, so that no manager corrects the same difference again. */
+/** Lists the corrections made since a Z report was sealed, so that the same difference is not corrected twice. */
 export function LaterCorrections({ closing, today }: { closing: Closing; today: string }) {
   const { answer, state } = useSinceClosing(closing, today)
   return (

@@ -15,7 +15,7 @@ import { needsHelp } from '../../paper/shown-job'
 
 const numberOf = (paper: DrawerDocumentName) => (paper.is === 'slip' ? paper.number : paper.shift.number)
 
-/** Prints a paper of the drawer or opens it as a PDF, and says how its last print went. */
+/** Prints a drawer document or opens it as a PDF, and shows the result of the last print. */
 export function PaperButtons({ paper, children }: { paper: DrawerDocumentName; children?: ReactNode }) {
   const desk = usePaper()
   const hasPrinter =

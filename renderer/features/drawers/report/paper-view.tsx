@@ -1,7 +1,7 @@
 import type { DrawerDocument } from '#shared/drawers/paper/index'
 import { Figures } from './figures'
 
-/** An X or a Z report, with the lines that its paper has. */
+/** Displays an X or Z report with the same lines as the printed version. */
 export function PaperView({ paper: { title, number, remarks, facts, sections } }: { paper: DrawerDocument }) {
   return (
     <>

@@ -3,7 +3,7 @@ import { sinceClosing, takenIn } from '#shared/drawers/since-closing'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 
-/** Reads what has been rebooked and corrected since a Z report was sealed. Only managers may. */
+/** Loads the adjustments and corrections made since a Z report was sealed. Managers only. */
 export function useSinceClosing(closing: Closing, today: string) {
   const { day, currency } = closing.shift
   return useRead(async () => {

@@ -7,7 +7,7 @@ import { statusOf } from './trays'
 
 type DrawerUser = Pick<SessionUser, 'username' | 'role'>
 
-/** The movements that a user may make for a drawer. */
+/** The movement types that a user may record for a drawer. */
 export function movementKinds({ number, shift }: Drawer, { here }: DrawersState, { role }: DrawerUser): MadeKind[] {
   if (number !== safe && !shift) return []
   const kinds = madeKind.options.filter(kind => {
@@ -17,7 +17,7 @@ export function movementKinds({ number, shift }: Drawer, { here }: DrawersState,
       number === safe ? !(ends.includes('drawer') && ends.includes('safe')) : ends.includes('drawer')
     return fits && mayCall(here === number ? needs : 'manager', role)
   })
-  // A form begins with the first kind, and the safe's cash usually comes from the bank or goes there.
+  // The form defaults to the first type, and most safe movements are to or from the bank.
   const isUsual = (kind: MadeKind) => kind === 'from-bank' || kind === 'bank-bag'
   return kinds.sort((one, other) => Number(isUsual(other)) - Number(isUsual(one)))
 }
@@ -26,7 +26,7 @@ export function movementKinds({ number, shift }: Drawer, { here }: DrawersState,
 export const bringsCash = (kind: MadeKind, { number }: Drawer): boolean =>
   movementWays[kind].to === 'drawer' || (number === safe && movementWays[kind].to === 'safe')
 
-/** What a user at this till may do with a drawer. The terminal checks it again. */
+/** The actions that a user at this till may perform on a drawer. The terminal enforces the same rules. */
 export function allowedWith(drawer: Drawer, venue: DrawersState, user: DrawerUser) {
   const { number, shift } = drawer
   const status = statusOf(drawer, venue)

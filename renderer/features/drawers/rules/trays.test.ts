@@ -44,14 +44,14 @@ it('suggests the user’s own tray, then a closed one, then a new one, and never
   expect(trays.slice(1, 3).map(tray => usualFloatMinor(venue, tray))).toEqual([80_00, 150_00])
 })
 
-it('sells nothing into a shift that nobody closed for a week, but counts it', () => {
+it('blocks sales into a shift left open for a week, but allows counting it', () => {
   const old = { ...inTill, day: '2026-11-13' }
   const venue = drawersOf([tray(1, old)], 1)
   expect([sellingShift(venue), daysUnclosed(shiftOf(1, old), venue)]).toEqual([undefined, 7])
   expect(allowedWith(tray(1, old), venue, nora)).toMatchObject({ count: true, putIn: false })
 })
 
-it('leaves a tray in another till, and the safe, to managers', () => {
+it('restricts the safe, and trays in other tills, to managers', () => {
   const [other, safe] = [tray(1, inTill), tray(0, { state: 'open' })]
   const venue = drawersOf([safe, other])
   for (const drawer of [other, safe])
@@ -61,7 +61,7 @@ it('leaves a tray in another till, and the safe, to managers', () => {
   expect(movementKinds(other, drawersOf([other], 1), nora)).toEqual(['change-in', 'drop', 'petty-cash'])
 })
 
-it('finds the tray that came out of a till last, whoever answers for it', () => {
+it('finds the tray most recently removed from a till, regardless of who is responsible for it', () => {
   const stint = (to: number, terminalId = 'T01') => ({ terminalId, from: 1, to })
   const venue = drawersOf([
     tray(1, { stints: [stint(5), { ...stint(30), isCorrection: true }] }),

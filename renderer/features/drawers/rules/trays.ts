@@ -3,7 +3,10 @@ import { type Drawer, lastStint, type Shift, safe } from '#shared/drawers/shift'
 
 type DrawerContext = Pick<DrawersState, 'drawers' | 'today' | 'here' | 'currency' | 'provisional'>
 
-/** `over`: its business day has ended. `provisional`: its count waits for the cluster. `closed`: it has no shift. */
+/**
+ * `over`: its business day has ended. `provisional`: its count is queued until the cluster is reachable. `closed`: it has
+ * no shift.
+ */
 export type DrawerStatus = Shift['state'] | 'over' | 'provisional' | 'closed'
 
 export function statusOf({ number, shift }: Drawer, { today, provisional }: DrawerContext): DrawerStatus {
@@ -20,7 +23,7 @@ export const drawerAt = ({ drawers }: DrawerContext, number: number): Drawer =>
 export const trayHere = (venue: DrawerContext): Drawer | undefined =>
   venue.here === undefined ? undefined : drawerAt(venue, venue.here)
 
-/** Of the trays that were paused or counted at a till and are not closed, the one that came out last. */
+/** The most recently removed tray among those that were paused or counted at a till and are not yet closed. */
 export function trayLeftAt({ drawers }: DrawerContext, terminalId: string): Drawer | undefined {
   const leftAt = ({ shift }: Drawer) => lastStint(shift)?.to ?? 0
   return drawers
@@ -29,7 +32,7 @@ export function trayLeftAt({ drawers }: DrawerContext, terminalId: string): Draw
     .at(-1)
 }
 
-/** The shift that this till's cash goes into now. */
+/** The shift that currently receives this till's cash. */
 export function sellingShift(venue: DrawerContext): Shift | undefined {
   const tray = trayHere(venue)
   return tray && statusOf(tray, venue) === 'open' ? tray.shift : undefined
@@ -39,14 +42,17 @@ export function sellingShift(venue: DrawerContext): Shift | undefined {
 export const pausedShifts = (venue: DrawerContext): Shift[] =>
   venue.drawers.flatMap(drawer => (drawer.shift && statusOf(drawer, venue) === 'paused' ? [drawer.shift] : []))
 
-/** The lowest number that no tray has yet. */
+/** The lowest unused tray number. */
 export function newNumber({ drawers }: DrawerContext): number {
   let number = 1
   while (drawers.some(drawer => drawer.number === number)) number++
   return number
 }
 
-/** The trays that can go into this till, the likeliest first: the user's own, closed ones, a new one, other people's. */
+/**
+ * The trays that can be put into this till, most likely first: the user's own, closed trays, a new tray, then other
+ * users' trays.
+ */
 export function traysToPutIn(venue: DrawerContext, username: string | undefined): [Drawer, ...Drawer[]] {
   const paused = pausedShifts(venue).map(({ drawer }) => drawerAt(venue, drawer))
   const closed = venue.drawers.filter(({ number, shift }) => number !== safe && !shift)
@@ -55,13 +61,13 @@ export function traysToPutIn(venue: DrawerContext, username: string | undefined)
   return [...new Set(trays)] as [Drawer, ...Drawer[]]
 }
 
-/** A tray's rest. One that was never used gets as much as the venue's latest shift did. */
+/** The default float is the cash left in the tray. A new tray gets the same float as the venue's latest shift. */
 export function usualFloatMinor(venue: DrawerContext, { rest }: Drawer): number | undefined {
   const shifts = venue.drawers.flatMap(({ number, shift }) => (number !== safe && shift ? [shift] : []))
   const latest = shifts.sort((one, other) => one.number - other.number).at(-1)
   return rest[venue.currency] ?? latest?.float[venue.currency]
 }
 
-/** For how many business days a shift has been left unclosed. */
+/** The number of business days that a shift has been left open. */
 export const daysUnclosed = ({ day }: Shift, { today }: DrawerContext): number =>
   (Date.parse(today) - Date.parse(day)) / 86_400_000

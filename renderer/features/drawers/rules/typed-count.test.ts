@@ -6,7 +6,7 @@ const lines = linesOf(euro, false)
 const figure = (name: string, text: string) =>
   lines.filter(line => line.name === name).map(line => figureOf(line, { [name]: text }))
 
-it('adds notes and coins up, and keeps vouchers and card machines out of the cash', () => {
+it('adds up notes and coins, and excludes vouchers and card machines from the cash total', () => {
   const typed = { 'EUR 5000': '2', 'EUR 20': ' 3 ', 'EUR 1': '0', vouchers: '4', 'machine T01': '-12,50' }
   expect(countedOf(lines, typed)).toEqual({
     cash: { EUR: 100_60 },
@@ -19,16 +19,16 @@ it('adds notes and coins up, and keeps vouchers and card machines out of the cas
   })
 })
 
-it.each(['x', '1o', '-1', '1.5', '100000'])('reads no quantity in %s', text => {
+it.each(['x', '1o', '-1', '1.5', '100000'])('rejects %s as a quantity', text => {
   expect(figure('EUR 5000', text)).toEqual([undefined])
 })
 
-it('takes one sum by choice, and for a currency whose notes it does not know', () => {
+it('accepts a single total on request, or when the currency’s denominations are unknown', () => {
   const typed = { EUR: '184.5', 'EUR 5000': '2' }
   expect(countedOf(linesOf(euro, true), typed)).toEqual({ cash: { EUR: 184_50 } })
   expect(linesOf({ ...euro, currencies: ['KWD'] }, false)[0]).toMatchObject({ is: 'sum' })
 })
 
-it('tells a count of nothing from no count', () => {
+it('distinguishes a count of zero from no count', () => {
   expect([isBlank(lines, { vouchers: '2' }), isBlank(lines, { 'EUR 1': '0' })]).toEqual([true, false])
 })

@@ -4,7 +4,7 @@ import { kindOfPiece, piecesOf } from '#shared/drawers/pieces'
 import type { CountedCash } from '#shared/drawers/shift'
 import { typedCount } from '../../../ui/number-field'
 
-/** A line of the counting form. `name` is its field's. */
+/** A line of the count form. `name` is the name of its field. */
 export type CashCountLine = { name: string; currency: string } & (
   | { is: 'piece'; valueMinor: number }
   | { is: 'sum' }
@@ -12,12 +12,12 @@ export type CashCountLine = { name: string; currency: string } & (
   | { is: 'machine'; terminalId: string }
 )
 
-/** What was typed, by the name of its line. */
+/** The typed values, keyed by line name. */
 export type CashCountInputs = Record<string, string>
 
 const mostPieces = 99_999
 
-/** The lines to fill in. Card machines count in the first currency, which is the shift's own. */
+/** The lines to fill in. Card machine totals use the first currency, which is the shift's currency. */
 export function linesOf(
   asked: Pick<ToCount, 'currencies' | 'hasVouchers' | 'cardMachines'>,
   isSum: boolean,
@@ -45,10 +45,10 @@ export function linesOf(
 
 const kindOf = (line: CashCountLine) => (line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined)
 
-/** A count begins below the notes that a counter hardly ever sees. */
+/** Whether a note is rarely seen at a counter. The count starts on the line below these notes. */
 export const isRare = (line: CashCountLine): boolean => kindOf(line) === 'rare-note'
 
-/** The lines in their order, cut into notes, coins and the rest. */
+/** Groups the lines into notes, coins and other, preserving their order. */
 export function groupsOf(lines: readonly CashCountLine[]) {
   const groups: { name: 'notes' | 'coins' | 'other'; own: CashCountLine[] }[] = []
   for (const line of lines) {
@@ -62,7 +62,7 @@ export function groupsOf(lines: readonly CashCountLine[]) {
 
 const textOf = ({ name }: CashCountLine, typed: CashCountInputs) => typed[name]?.trim() ?? ''
 
-/** A line's quantity or amount; 0 if it is empty, undefined if it cannot be read. */
+/** A line's quantity or amount: 0 if it is empty, undefined if it is invalid. */
 export function figureOf(line: CashCountLine, typed: CashCountInputs): number | undefined {
   const text = textOf(line, typed)
   if (text === '') return 0
@@ -76,17 +76,17 @@ export function figureOf(line: CashCountLine, typed: CashCountInputs): number | 
   return count !== undefined && count <= mostPieces ? count : undefined
 }
 
-/** The cash that a line stands for. */
+/** The cash value of a line. */
 export function cashMinorOf(line: CashCountLine, typed: CashCountInputs): number {
   const figure = figureOf(line, typed) ?? 0
   return line.is === 'piece' ? figure * line.valueMinor : line.is === 'sum' ? figure : 0
 }
 
-/** Whether no cash was typed at all. An empty drawer is counted with a 0. */
+/** Whether all cash lines are empty. To count an empty drawer, the user must enter 0. */
 export const isBlank = (lines: readonly CashCountLine[], typed: CashCountInputs): boolean =>
   lines.every(line => line.is === 'vouchers' || line.is === 'machine' || textOf(line, typed) === '')
 
-/** The count that the lines make. Vouchers and card machines that were left empty count as not counted. */
+/** Builds the count from the lines. Empty voucher and card machine lines are treated as not counted. */
 export function countedOf(lines: readonly CashCountLine[], typed: CashCountInputs): CountedCash {
   const counted: CountedCash = { cash: {} }
   for (const line of lines) {

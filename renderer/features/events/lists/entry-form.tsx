@@ -22,7 +22,7 @@ import { AddressFields, WhereSelect } from './where-fields'
 interface EntryFormProps {
   list: VenueListName
   entries: readonly UsedEntry[]
-  /** The entry to change. Without it, the form adds one. */
+  /** The entry to edit. If omitted, the form adds a new entry. */
   seen?: UsedEntry
   state: ActionState
   send(change: ListChange): Promise<boolean>
@@ -38,7 +38,7 @@ export function EntryForm({ list, entries, seen, state, send, onClose }: EntryFo
   const isPrice = list === 'priceTypes'
   const findProblems = (): FormProblems => {
     if (isPrice) return kindProblems(draft, others)
-    // A name that is changed to another one of the list merges with it.
+    // Renaming an entry to an existing name merges the two.
     const isTaken = !seen && others.some(other => isSameName(other.name, name))
     const problem = isTaken
       ? eventsText.problems.sameName
@@ -56,7 +56,7 @@ export function EntryForm({ list, entries, seen, state, send, onClose }: EntryFo
     const wanted = seen?.priceType ? { ...typed, priceType: seen.priceType } : typed
     if (!(await send(seen ? { kind: 'edit', seen: listEntry.parse(seen), wanted } : { kind: 'add', wanted })))
       return
-    // The next name may have been begun meanwhile.
+    // The user may already have started typing the next name.
     setDraft(now => (now === draft ? kindDraftOf() : now))
     setWhere(now => (now === where ? undefined : now))
     onClose?.()

@@ -20,15 +20,15 @@ interface ListCardProps {
   reload(): Promise<void>
 }
 
-/** One list of the venue. Each change is saved at once. */
+/** One of the venue's lists. Each change is saved immediately. */
 export function ListCard({ list, entries, reload }: ListCardProps) {
-  /** The entry that is being changed, as it was when that began. */
+  /** The entry being edited, as it was when editing began. */
   const [seen, setSeen] = useState<UsedEntry>()
   const rows = useRef<HTMLOListElement>(null)
   const { state, run } = useAction(async (change: ListChange) => {
     await terminal.events.editList({ list, change }).finally(reload)
   })
-  /** Moving or renaming a row draws it anew, which takes the focus from its button. */
+  /** Moving or renaming a row remounts it, so its button loses the focus. */
   const focus = (position: number, button: string) =>
     requestAnimationFrame(() =>
       rows.current?.children[position]?.querySelector<HTMLElement>(`[name="${button}"]`)?.focus(),

@@ -16,7 +16,7 @@ export const PricesPage = () => (
 )
 export const ListsPage = () => <Lists title={manageText.pages.lists} names={['locations', 'eventTypes']} />
 
-/** Some of the venue's lists, one at a time. It follows what other managers change. */
+/** Shows some of the venue's lists, one at a time. Changes by other managers appear live. */
 function Lists({ title, names }: { title: string; names: [VenueListName, ...VenueListName[]] }) {
   const [list, setList] = useState(names[0])
   const settingsAt = useTerminal(state => state.status?.welcomeRevision)

@@ -25,7 +25,7 @@ export function WhereSelect({ where, onWhere }: WhereProps) {
   )
 }
 
-/** The address of a location away from the venue; nothing for any other. */
+/** The address fields for an off-site location. Renders nothing for other locations. */
 export function AddressFields({ where, problems, onWhere }: WhereProps & { problems: FormProblems }) {
   if (typeof where !== 'object') return null
   const field = (name: keyof PostalAddress) => ({

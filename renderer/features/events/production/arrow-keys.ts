@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react'
 
-/** Lets the arrow keys move through a group's buttons, so that the group can be one stop of the Tab key. */
+/** Moves the focus between a group's buttons with the arrow keys, so that the group can be a single tab stop. */
 export function moveAmongButtons(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key]
   const buttons: EventTarget[] = [...event.currentTarget.querySelectorAll('button:enabled')]

@@ -7,14 +7,14 @@ import { productionText } from '../../../ui/text/later'
 const text = productionText.charges
 
 interface ChargesChangeProps {
-  /** The productions whose dates move, or are copied. */
+  /** The productions whose dates are being moved or copied. */
   from: readonly string[]
-  /** Undefined for a new production, which follows the venue. */
+  /** Undefined for a new production, which uses the venue's defaults. */
   to: string | undefined
   currency: string
 }
 
-/** Warns with both figures if dates get another tax rate or fee in another production. */
+/** Shows a warning with the old and new values if the target production has a different tax rate or fee. */
 export function ChargesChange({ from, to = '', currency }: ChargesChangeProps) {
   const venue = useTerminal(({ welcome }) => welcome?.charges) ?? {}
   function wordsOf(eventId: string) {

@@ -6,14 +6,14 @@ import { moveAmongButtons } from './arrow-keys'
 import { groupedBy } from './grouped'
 import { weekdayNames } from './write-pattern'
 
-/** A date that can be chosen. `local` is on the venue's clock. */
+/** A selectable date. `local` is in the venue's time zone. */
 export interface GridDate {
   key: string
   local: string
   isChosen: boolean
-  /** Why it cannot be changed. */
+  /** The reason it cannot be changed. */
   fixed?: string | undefined
-  /** What is wrong with it. */
+  /** A warning about this date. */
   warning?: string | undefined
 }
 
@@ -23,7 +23,10 @@ interface DateGridProps {
   onChosen(keys: string[], isChosen: boolean): void
 }
 
-/** Dates as a calendar, a row for each week that has one. A weekday's name chooses all of its dates, or none. */
+/**
+ * Shows dates as a calendar, with a row for each week that has any. Clicking a weekday's name selects or deselects all
+ * its dates.
+ */
 export function DateGrid({ label, dates, onChosen }: DateGridProps) {
   const weeks = groupedBy(dates, ({ local }) => daysAfter(local.slice(0, 10), -weekdayOf(local)))
   const on = (day: number, among: readonly GridDate[]) =>
@@ -103,7 +106,7 @@ function DateButton({ date, isFirst, onClick }: { date: GridDate; isFirst: boole
   )
 }
 
-/** `keys` with some added or taken out. */
+/** Returns `keys` with `some` added or removed. */
 export const withKeys = (keys: readonly string[], some: readonly string[], isIn: boolean): string[] => [
   ...keys.filter(key => !some.includes(key)),
   ...(isIn ? some : []),

@@ -22,17 +22,17 @@ interface DatesCardProps {
   series: EventSeries
   dates: readonly GridDate[]
   problems: EventProblems
-  /** On the venue's clock. */
+  /** In the venue's time zone. */
   today: string
-  /** How many coming performances the production of this name has. Undefined if there is no such production. */
+  /** The number of upcoming performances in the production with this name. Undefined if there is no such production. */
   earlier: number | undefined
-  /** The form says when the sale opens. */
+  /** The form specifies when the sale opens. */
   hasOpening: boolean
   doubt: string | undefined
   onSeries(series: EventSeries): void
 }
 
-/** The pattern of a production's dates, typed or clicked, and the dates that it makes. */
+/** Edits a production's date pattern, by typing or clicking, and previews the resulting dates. */
 export function DatesCard(props: DatesCardProps) {
   const { series, dates, problems, doubt, today, earlier, hasOpening, onSeries } = props
   const pattern = readPattern(series.pattern)
@@ -50,7 +50,7 @@ export function DatesCard(props: DatesCardProps) {
       written: isDay(value) ? `${weekday(value, 'UTC')} ${dayAndYear(value, 'UTC')}` : value,
       read(typed: string) {
         const local = typedCount(typed) === undefined ? readTyped(typed, after) : undefined
-        // A time would have no effect here.
+        // Reject input that includes a time, since the time would be ignored.
         return local?.endsWith('T00:00') ? local.slice(0, 10) : undefined
       },
       onValue: (typed: string) => set({ [name]: typed, ...(name === 'first' && { run: undefined }) }),
@@ -122,7 +122,7 @@ export function DatesCard(props: DatesCardProps) {
   )
 }
 
-/** Enter after a pattern must not create forty dates that nobody has looked at. It goes on to the next field. */
+/** Enter in the pattern field moves to the next field, so that it cannot create forty unreviewed dates. */
 function keepEnter(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return
   event.preventDefault()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { grouped } from './grouped'
 
-it('leaves a cancelled date out of its production’s places', () => {
+it('excludes a cancelled date from its production’s capacity', () => {
   const date = {
     productionId: 'run',
     name: 'Run',

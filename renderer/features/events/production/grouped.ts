@@ -1,13 +1,16 @@
 import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf, usualName } from '#shared/events/production-of'
 
-/** A row of the events list: an event, a production with the sums of its `performances`, or one of those. */
+/** A row of the events list: an event, a production with totals for its `performances`, or one of those performances. */
 export type EventRow = ManagedEvent & {
   production?: { productionId: string; performances: ManagedEvent[]; isOpen: boolean }
   isPerformance?: boolean
 }
 
-/** Puts the performances of each production into one row, where its next one is. Those of an `open` one follow it. */
+/**
+ * Collapses each production into one row, at the position of its next performance. An `open` production is followed by
+ * its performances.
+ */
 export function grouped(events: readonly ManagedEvent[], open: readonly string[]): EventRow[] {
   return [...groupedBy(events, productionOf)].flatMap(([productionId, performances]): EventRow[] => {
     const [next, second] = performances
@@ -28,7 +31,7 @@ export function grouped(events: readonly ManagedEvent[], open: readonly string[]
   })
 }
 
-/** The items by their key, in the order in which the keys first come. */
+/** Groups items by key, in order of each key's first appearance. */
 export function groupedBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>()
   for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])

@@ -17,12 +17,12 @@ export const whenOf = ({ start }: { start: string }, timeZone: string): string =
 
 interface OverlapQuestionProps {
   overlaps: readonly Overlap[]
-  /** The buttons that go on. */
+  /** The buttons for continuing. */
   children: ReactNode
   onBack(): void
 }
 
-/** Asks about performances that need one hall at the same time. A second Enter goes back, and saves nothing. */
+/** Asks for confirmation when performances overlap in the same hall. A second Enter goes back without saving. */
 export function OverlapQuestion({ overlaps, children, onBack }: OverlapQuestionProps) {
   const timeZone = useTimeZone()
   return (

@@ -6,10 +6,10 @@ import { type HallBooking, isSameHall } from '#shared/events/schedule'
 import { isSameName } from '#shared/events/venue-lists'
 import type { EventDraft } from '../draft'
 
-/** A booking with the name of its event, and its start on the venue's clock where it comes from a draft. */
+/** A booking with its event's name and, if it comes from a draft, its start in the venue's time zone. */
 export type NamedBooking = HallBooking & { name: string; local?: string }
 
-/** When and where a draft takes place; nothing while it has no start. */
+/** When and where a draft takes place. Empty until it has a start. */
 export function bookingOf({ details, plan }: EventDraft, timeZone: string): NamedBooking[] {
   const [start, end] = [details.start, details.end].map(local => {
     const at = instantAt(local, timeZone)
@@ -19,17 +19,17 @@ export function bookingOf({ details, plan }: EventDraft, timeZone: string): Name
   return start ? [{ name, location, hallId: plan?.hallId, start, end, local: details.start }] : []
 }
 
-/** The production that new dates join. It has no id if they begin a new one. */
+/** The production that new dates join. The id is undefined if they start a new production. */
 export interface Kin {
   productionId: string | undefined
   performances: Scheduled[]
-  /** Its events that do not name it yet. */
+  /** The production's events that do not refer to its id yet. */
   loners: string[]
 }
 
 /**
- * Finds the production that a draft joins: that of its original, else the latest with the same name in the same hall.
- * So a pattern that is typed again after a crash continues the production that it began.
+ * Finds the production that a draft joins: the original's production, or else the latest one with the same name in the
+ * same hall. Re-entering a pattern after a crash therefore continues the same production.
  */
 export function kinOf({ details, plan }: EventDraft, schedule: readonly Scheduled[], original?: Event): Kin {
   const where = { location: details.location, hallId: plan?.hallId }
@@ -44,7 +44,7 @@ export function kinOf({ details, plan }: EventDraft, schedule: readonly Schedule
   }
 }
 
-/** The production with this id, whatever it is called. */
+/** The production with this id, regardless of its name. */
 export const kinWith = (productionId: string | undefined, schedule: readonly Scheduled[]): Kin => ({
   productionId,
   performances: schedule.filter(one => productionOf(one) === productionId),

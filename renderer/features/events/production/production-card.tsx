@@ -11,7 +11,7 @@ const text = productionText.card
 
 interface ProductionCardProps {
   event: Event
-  /** The other performances that are still to come. */
+  /** The other upcoming performances. */
   others: readonly Scheduled[]
 }
 

@@ -13,16 +13,16 @@ const scopes = ['none', 'later', 'all', 'chosen'] as const
 
 interface ReachFieldsProps {
   event: Event
-  /** The other performances that are still to come. */
+  /** The other upcoming performances. */
   others: readonly Scheduled[]
-  /** Those of them that lack a ticket which the form adds. */
+  /** The ids of the performances that lack a ticket being added in the form. */
   lacking: readonly string[]
   changes: ReturnType<typeof sharedChanges>
   reach: Reach
   onReach(reach: Reach): void
 }
 
-/** Asks which other performances of the production get the new texts and prices. */
+/** Asks which other performances of the production should get the new text and prices. */
 export function ReachFields({ event, others, lacking, changes, reach, onReach }: ReachFieldsProps) {
   const timeZone = useTimeZone()
   const priced = pricedBy(reach, event, others)

@@ -6,11 +6,11 @@ import type { EventDraft, TicketDraft } from '../draft'
 import { ticketFrom } from '../reading'
 import { parted } from '../steps'
 
-/** Which other performances get the changes of a form. */
+/** Specifies which other performances the form's changes apply to. */
 export interface Reach {
-  /** All of them get its texts. */
+  /** Apply the text changes to all of them. */
   words: boolean
-  /** Those that have places without a price get its tickets for such places. */
+  /** Add the new tickets to performances that have unpriced places. */
   gaps: boolean
   prices: 'none' | 'later' | 'all' | 'chosen'
   chosen: string[]
@@ -18,11 +18,11 @@ export interface Reach {
 
 export const usualReach: Reach = { words: true, gaps: true, prices: 'none', chosen: [] }
 
-/** The performances of an event's production that have not begun, the next first. */
+/** The performances of an event's production that have not started yet, earliest first. */
 export const stillToCome = (event: Event, schedule: readonly Scheduled[], nowMs: number): Scheduled[] =>
   schedule.filter(one => productionOf(one) === productionOf(event) && Date.parse(one.start) > nowMs)
 
-/** The ids of those of `others` that get the new prices of `event`. */
+/** The ids of the performances in `others` that get the new prices of `event`. */
 export function pricedBy({ prices, chosen }: Reach, event: Event, others: readonly Scheduled[]): string[] {
   const isReached = ({ eventId, start }: Scheduled) =>
     prices === 'all' ||
@@ -31,7 +31,10 @@ export function pricedBy({ prices, chosen }: Reach, event: Event, others: readon
   return others.filter(isReached).map(({ eventId }) => eventId)
 }
 
-/** The changes of a form that other performances can get too. With `fillsGaps`, the `missing` tickets go apart from its prices. */
+/**
+ * The form's changes that can also be applied to other performances. With `fillsGaps`, the `missing` tickets are returned
+ * separately from the price changes.
+ */
 export function sharedChanges(seen: EventDraft, wanted: EventDraft, fillsGaps = false) {
   const [, kept] = parted(seen.tickets, wanted.tickets, ({ type }) => type)
   const words = changedTexts(productionWords.keyof().options, seen.details, wanted.details)
@@ -64,7 +67,7 @@ export function sharedChanges(seen: EventDraft, wanted: EventDraft, fillsGaps = 
   }
 }
 
-/** The new tickets of a form that sell places which had none. */
+/** The form's new tickets for places that previously had none. */
 export function gapFillers(seen: EventDraft, wanted: EventDraft): NewTickets {
   const placesOf = ({ sells }: Pick<TicketDraft, 'sells'>) =>
     sells?.by === 'zones' ? sells.zones : [sells?.areaId]
@@ -76,7 +79,7 @@ type NewTickets = ReturnType<typeof ticketFrom>[]
 
 function newTicketsOf(seen: EventDraft, wanted: EventDraft): NewTickets {
   const [, , fresh] = parted(seen.tickets, wanted.tickets, ({ type }) => type)
-  // The days of a pass belong to one performance.
+  // A pass's days are specific to one performance.
   return fresh.filter(one => one.sells && !one.validOn).map(one => ticketFrom(one, wanted))
 }
 

@@ -30,14 +30,14 @@ const hamlet = (details: Partial<EventDraft['details']>): EventDraft => ({
 })
 
 describe('a series of dates', () => {
-  it('ends after its number of dates, or with its last day', () => {
+  it('ends after the given number of dates, or on the last day', () => {
     const { dates } = of({})
     expect([dates.length, dates[0], dates.at(-1)]).toEqual([40, '2026-12-08T19:30', '2027-01-16T19:30'])
     expect(of({ until: '2027-01-16' }).dates).toEqual(dates)
     expect(of({ pattern: `${usual}, until 16 Jan`, until: '' }).dates).toEqual(dates)
   })
 
-  it('needs no last day if it names each of its dates', () => {
+  it('needs no last day if every date is listed explicitly', () => {
     const { dates } = of({ pattern: '16-17 Feb 7.30pm, 31 Dec 5pm', until: '' })
     expect(dates).toEqual(['2026-12-31T17:00', '2027-02-16T19:30', '2027-02-17T19:30'])
   })
@@ -52,7 +52,7 @@ describe('a series of dates', () => {
     expect(of(withFirstDay({ pattern, until, run, first: '', dropped: [] })).dates).toEqual([date])
   })
 
-  it('has no time that has passed, and none that the clocks skip', () => {
+  it('omits past times and times skipped by a daylight saving change', () => {
     expect(of({ first: '2026-11-01', until: '1' }).dates).toEqual(['2026-12-02T19:30'])
     const nights = of({ pattern: 'Sun 02:30', first: '2027-03-21', until: '2' })
     expect(nights.dates).toEqual(['2027-03-21T02:30', '2027-04-04T02:30'])
@@ -71,11 +71,11 @@ describe('a series of dates', () => {
     [{ until: '0' }, 'until'],
     [{ until: '2026-12-07' }, 'until'],
     [{ until: '401' }, 'until'],
-  ])('has no dates with %j, and says so at the field %s', (part, field) => {
+  ])('produces no dates for %j, and reports the error on the %s field', (part, field) => {
     expect(of(part)).toEqual({ dates: [], problems: { [field]: expect.any(String) } })
   })
 
-  it('goes on sale on one day unless it is rolling, and keeps its times of day across a change of clocks', () => {
+  it('puts all dates on sale together unless rolling, and keeps local times across a daylight saving change', () => {
     const first = hamlet({
       start: '2027-03-20T19:30',
       doors: '30',
@@ -94,7 +94,7 @@ describe('a series of dates', () => {
     usual,
     'from 12 Feb to 3 Jun, Sat 07:30, 2nd Fri 20:00, every other Mon 11:00, not the last Sat',
     'Sun to Tue 20, 31 Dec 2026 17:00 and 21:00, not 24 to 26 Dec, not on the 1st 20:00, not the 12th',
-  ])('is written so that it reads the same again: %s', typed => {
+  ])('formats a pattern so that it parses back unchanged: %s', typed => {
     const pattern = readPattern(typed)
     expect('problem' in pattern ? undefined : readPattern(writePattern(pattern))).toEqual(pattern)
   })
@@ -104,7 +104,7 @@ describe('a new date', () => {
   const at = (start: string, more = {}) =>
     bookingOf(hamlet({ start: `2027-01-09T${start}`, ...more }), timeZone)
 
-  it('overlaps with one in its hall that starts less than three hours away, or that has not ended', () => {
+  it('overlaps another date in the same hall that starts within three hours or has not ended', () => {
     const count = (...given: Parameters<typeof overlapsOf>) => overlapsOf(...given).length
     expect(['16:30', '16:31', '22:29', '22:30'].map(time => count(at(time), at('19:30')))).toEqual([
       0, 1, 1, 0,
@@ -115,7 +115,7 @@ describe('a new date', () => {
     expect(count([...at('19:30'), ...at('20:00')], [])).toBe(1)
   })
 
-  it('joins the production of its name in its hall', () => {
+  it('joins the production with the same name in the same hall', () => {
     const one = (eventId: string, more: Partial<Scheduled>): Scheduled => ({
       eventId,
       name: 'Hamlet',
@@ -142,7 +142,7 @@ describe('a new date', () => {
   })
 })
 
-it('points out an exception that lies outside the run', () => {
+it('warns about an exception that falls outside the run', () => {
   const idle = (not: string) => of({ pattern: `daily 19:30, not ${not}`, until: '2026-12-26' }).idleException
   expect(['16 Mar', '24 to 26 Dec', '5 to 9 Dec', 'on the 30th'].map(idle)).toEqual([
     '2027-03-16',
@@ -155,7 +155,7 @@ it('points out an exception that lies outside the run', () => {
 it.each([
   ['6:45pm', '1am'],
   ['2027-02-06T18:45', '2027-02-07T01:00'],
-])('gives each date the close %s and the end %s that were typed before the dates', (salesUntil, end) => {
+])('applies the closing time %s and end time %s, entered before the dates, to each date', (salesUntil, end) => {
   const drafts = draftsOn(['2027-02-06T19:00', '2027-02-13T19:00'], hamlet({ salesUntil, end }))
   expect(drafts.map(({ details }) => [details.salesUntil, details.end])).toEqual([
     ['2027-02-06T18:45', '2027-02-07T01:00'],

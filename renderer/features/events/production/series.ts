@@ -20,20 +20,23 @@ import type { EventProblems } from '../problems'
 
 const text = productionText.problems
 
-/** Several dates, as they are typed. */
+/** The form values for a series of dates. */
 export interface EventSeries {
   pattern: string
   /** A day, such as `2027-01-05`. */
   first: string
-  /** The run that gets these dates. It decides the first day, until the manager types one. */
+  /** The existing run that these dates extend. It determines the first day until the manager enters one. */
   run?: { begins: string; dayAfter: string } | undefined
   /** The last day, or the number of dates. */
   until: string
-  /** The dates that were taken out one by one. */
+  /** The dates that were removed individually. */
   dropped: string[]
-  /** Each date goes on sale as long before its start as the first does. Otherwise all go on sale together. */
+  /**
+   * Each date goes on sale the same length of time before its start as the first date. Otherwise all dates go on sale
+   * together.
+   */
   isRolling?: boolean
-  /** The dates form a new production, although one of this name is on. */
+  /** The dates form a new production even though one with this name is already running. */
   isApart?: boolean
 }
 
@@ -42,7 +45,7 @@ export const isDay = (typed: string): boolean => /^\d{4}-\d\d-\d\d$/.test(typed)
 export const questionOf = (asked: PatternProblem): string =>
   asked.problem === 'half' ? commonText.whichHalf(asked.time, asked.orLater) : text[asked.problem](asked.text)
 
-/** The first date that was typed with another weekday than its own. */
+/** The first date that was typed with the wrong weekday. */
 function wrongWeekday({ also, not, from, until }: DatePattern, first: string): string | undefined {
   const named = [from, until, ...[...also, ...not].flatMap(one => ('from' in one ? [one.from, one.to] : []))]
   const wrong = named.find(
@@ -51,14 +54,14 @@ function wrongWeekday({ also, not, from, until }: DatePattern, first: string): s
   return wrong && dayNamed(wrong, first)
 }
 
-/** The last day of a pattern that names each of its dates, but not before `first`. Empty for one that repeats. */
+/** The last day of a pattern that lists its dates explicitly, but no earlier than `first`. Empty for a repeating pattern. */
 function lastNamed({ week, also }: DatePattern, first: string): string {
   const ends = also.map(one => ('to' in one && one.to.month ? dayNamed(one.to, first) : ''))
   if (week.flat().length > 0 || ends.includes('')) return ''
   return ends.reduce((last, end) => (end > last ? end : last), first)
 }
 
-/** More dates begin after their run, unless the pattern names an earlier day to begin with. */
+/** Additional dates start the day after the existing run, unless the pattern specifies an earlier start. */
 export function withFirstDay(series: EventSeries): EventSeries {
   const { run } = series
   if (!run) return series
@@ -71,7 +74,7 @@ export function withFirstDay(series: EventSeries): EventSeries {
   return { ...series, first: named.reduce((first, day) => (day < first ? day : first), run.dayAfter) }
 }
 
-/** A time that is left out on days which are played, but never at that time. */
+/** Finds an excluded time that matches no performance, although there are performances on those days. */
 function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[], beginning: string) {
   const timesOn = (day: string) => [
     ...(week[weekdayOf(day)] ?? []),
@@ -85,7 +88,7 @@ function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[
   })[0]
 }
 
-/** The first day of an exception that names days of which none is in the run. That is often a slip. */
+/** The first day of an exception that falls entirely outside the run, which is often a typo. */
 function exceptionOutside({ not }: DatePattern, beginning: string, end: string): string | undefined {
   return not.flatMap(dated => {
     if (!('from' in dated) || !dated.from.month || covers(dated, beginning, beginning)) return []
@@ -94,7 +97,10 @@ function exceptionOutside({ not }: DatePattern, beginning: string, end: string):
   })[0]
 }
 
-/** The dates of a series on the venue's clock, the dropped ones included, or why it has none. Past times are left out. */
+/**
+ * The dates of a series in the venue's time zone, including dropped ones, or the reason there are none. Past times are
+ * omitted.
+ */
 export function datesIn(
   series: EventSeries,
   nowMs: number,
@@ -120,7 +126,7 @@ export function datesIn(
   const now = localAt(nowMs, timeZone)
   const dates: string[] = []
   for (const date of datesOf(pattern, first)) {
-    // A named date does not come round again in the next year.
+    // An explicit date does not repeat the following year.
     if (last && date.slice(0, 10) > last) break
     if (count ? dates.length === count : !endsItself && date.slice(0, 10) > until) break
     if (dates.length === performancesAtMost)
@@ -140,8 +146,8 @@ export function datesIn(
 }
 
 /**
- * The draft with another start. Its end and the close of its sale keep their distance on the venue's clock, also across a
- * change of clocks. The sale's opening does so only if it `isRolling`.
+ * Moves the draft to a new start. Its end and the sale's closing time keep their wall-clock offset, even across a
+ * daylight saving change. The on-sale time moves only if `isRolling` is set.
  */
 export function startingAt(draft: EventDraft, start: string, isRolling = false): EventDraft {
   const { details } = draft
@@ -152,10 +158,10 @@ export function startingAt(draft: EventDraft, start: string, isRolling = false):
   return { ...draft, details: { ...details, start, end, salesFrom, salesUntil } }
 }
 
-/** A draft for each date. The times of a draft without a start are those of the first date. */
+/** Builds a draft for each date. If the typed draft has no start, its times refer to the first date. */
 export function draftsOn(dates: readonly string[], typed: EventDraft, isRolling = false): EventDraft[] {
   const start = Number.isNaN(onClock(typed.details.start)) ? (dates[0] ?? '') : typed.details.start
-  // The days of a pass belong to one date.
+  // A pass's days are specific to one date.
   const tickets = typed.tickets.map(ticket => ({ ...ticket, validOn: undefined }))
   const model = { ...typed, details: { ...typed.details, start }, tickets }
   return dates.map(date => withTimesPlaced(startingAt(model, date, isRolling)))

@@ -13,23 +13,23 @@ import { makeEvent } from '../steps'
 import type { Overlap } from './overlap-question'
 import { bookingOf, hasStart, type Kin, kinOf, kinWith } from './placing'
 
-/** What a new event's form asks for: a draft for each date. */
+/** The request from the new event form, with a draft for each date. */
 export interface CreationRequest {
   drafts: EventDraft[]
-  /** They are performances of a production. Otherwise there is one draft. */
+  /** The drafts are performances of a production. Otherwise there is only one draft. */
   isProduction: boolean
-  /** That production is a new one, even if another has its name. */
+  /** Create a new production even if one with the same name exists. */
   isApart: boolean
   status: 'draft' | 'on-sale'
   original: Event | undefined
   blocksOf: string | undefined
 }
 
-/** Creates an event, or the performances of a production. After a failure, the next try does the rest. */
+/** Creates an event, or the performances of a production. After a failure, a retry creates the rest. */
 export function useCreation(onMade: () => void) {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
-  /** Kept from try to try: the ids, and for each start the draft that an earlier try may have saved. */
+  /** Kept across retries: the ids and, for each start time, the draft that an earlier attempt may have saved. */
   const [tried] = useState(() => ({ operationId: newId(), id: '', drafts: new Map<string, EventDraft>() }))
   const [done, setDone] = useState<{ made: number; of: number }>()
   const [question, setQuestion] = useState<{ overlaps: Overlap[]; request: CreationRequest }>()
@@ -91,7 +91,7 @@ export function useCreation(onMade: () => void) {
   }
 }
 
-/** A unique id that is readable in the keyspace and in addresses. */
+/** A unique id that is human-readable in the keyspace and in URLs. */
 function readableId(name: string): string {
   return `${slugOf(name).slice(0, 24).replace(/-+$/, '') || 'event'}-${newId().slice(-6)}`
 }

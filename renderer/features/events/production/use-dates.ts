@@ -17,15 +17,15 @@ const text = productionText
 
 interface DatesOptions {
   typed: EventDraft
-  /** Undefined for one date. */
+  /** Undefined for a single date. */
   series: EventSeries | undefined
   schedule: readonly Scheduled[]
   original: Event | undefined
-  /** A date that this form has sent is sent again, since its answer may have been lost. */
+  /** A date that this form has already sent is resent, since the response may have been lost. */
   hasSent(start: string): boolean
 }
 
-/** What a new event's form creates: a draft for each date that is chosen, and that its production does not have yet. */
+/** The drafts that the new event form will create: one for each selected date that the production does not already have. */
 export function useDates({ typed, series, schedule, original, hasSent }: DatesOptions) {
   const timeZone = useTimeZone()
   const made = useMemo(() => series && datesIn(series, Date.now(), timeZone), [series, timeZone])
@@ -55,7 +55,7 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
     drafts: wanted.map(date => date.draft),
     dates,
     problems,
-    /** What to say of the pattern while it is typed. */
+    /** A warning to show while the pattern is being typed. */
     doubt: made?.idleException
       ? text.dates.idleException(longDay(made.idleException, 'UTC'))
       : series?.pattern.trim() && made?.problems.pattern,

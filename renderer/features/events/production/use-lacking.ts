@@ -2,7 +2,7 @@ import type { Scheduled } from '#shared/events/make-events'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 
-/** The ids of those of `others` that have places without a price, while a form adds missing tickets. */
+/** The ids of the performances in `others` that have unpriced places, while the form is adding missing tickets. */
 export function useLacking(
   productionId: string,
   others: readonly Scheduled[],

@@ -12,17 +12,17 @@ const anyDay = '2000-01-01'
 const usualTime = '19:30'
 
 interface WeekPickerProps {
-  /** Undefined while the typed pattern cannot be read. */
+  /** Undefined while the typed pattern is invalid. */
   pattern: DatePattern | undefined
   onPattern(pattern: DatePattern): void
 }
 
-/** The pattern's week for clicking: a row of weekdays for each time, and one for a further time. */
+/** A clickable view of the pattern's week, with a row of weekdays for each time and an extra row for adding a time. */
 export function WeekPicker({ pattern, onPattern }: WeekPickerProps) {
   const times = [...new Set(pattern?.week.flat())].sort()
   const [typed, setTyped] = useState<string>()
   const further = typed ?? (times.length === 0 ? usualTime : '')
-  // After a day, the text can only be a time.
+  // Prefix a date so that the text can only be parsed as a time.
   const moment = `${anyDay} ${further}`
   const furtherTime = further.trim() === '' ? undefined : readTyped(moment, anyDay)?.slice(11)
   const days = (time: string | undefined) =>

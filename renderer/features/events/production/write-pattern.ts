@@ -4,10 +4,10 @@ import { productionText } from '../../../ui/text/later'
 
 const text = productionText.words
 
-/** The short names of the weekdays, Monday first: 1 January 2024 was one. */
+/** The short weekday names, starting with Monday (1 January 2024 was a Monday). */
 export const weekdayNames = Array.from({ length: 7 }, (_, n) => weekday(Date.UTC(2024, 0, 1 + n), 'UTC'))
 
-/** A pattern in this page's language, as `readPattern` reads it. */
+/** Formats a pattern in the page's language, in a form that `readPattern` can parse. */
 export function writePattern({ week, also, not, from, until }: DatePattern): string {
   const times = (all: readonly string[]) => all.join(` ${text.and} `)
   const span = (from: string, to: string) => (from === to ? from : `${from} ${text.to} ${to}`)

@@ -26,9 +26,9 @@ import { thePicture } from './tools/picture'
 import type { Editor } from './use-editor'
 
 export interface EditorCommand {
-  /** As it stands beside the command's button. */
+  /** The shortcut, as shown beside the command's button. */
   key: string
-  /** What it works on. A command that needs nothing works on a plan that is only read too. */
+  /** The command's precondition. Commands without one also work on a read-only plan. */
   needs?: 'editing' | 'selection' | 'seats'
   run(editor: Editor): void
 }
@@ -45,7 +45,7 @@ const editing = (key: string, needs: 'selection' | 'seats', edit: PlanEdit): Edi
   },
 })
 
-/** Changes a figure of the selected rows by `by`. */
+/** Adjusts a numeric property of the selected rows by `by`. */
 const stepping = (key: string, figure: keyof RowShape, by: number): EditorCommand =>
   editing(key, 'seats', (plan, selection) => {
     const now = shapeOf(plan, selection)[figure]
@@ -54,7 +54,7 @@ const stepping = (key: string, figure: keyof RowShape, by: number): EditorComman
 
 export const rowEdits = { curve: curved, seatStep: withSeatStep, rowStep: withRowStep }
 
-/** The value that all of `seats` have, or undefined. */
+/** The value shared by all of `seats`, or undefined if they differ. */
 export function common<T>(seats: readonly FoundSeat[], read: (found: FoundSeat) => T): T | undefined {
   const [first] = seats
   return first && seats.every(found => read(found) === read(first)) ? read(first) : undefined
@@ -62,7 +62,7 @@ export function common<T>(seats: readonly FoundSeat[], read: (found: FoundSeat) 
 
 export const grades = [1, 2, 3, 4, 5]
 
-/** The entry after `now`. Gives the first entry if `now` is not listed, and undefined after the last. */
+/** The entry after `now`. Returns the first entry if `now` is not listed, and undefined after the last. */
 const after = <T>(all: readonly T[], now: unknown): T | undefined => all[all.indexOf(now as T) + 1]
 
 const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]
@@ -183,14 +183,14 @@ export const commands = {
 } satisfies Record<string, EditorCommand>
 export type EditorCommandName = keyof typeof commands
 
-/** Paints the selected seats with the zone at `place` in the plan's list. */
+/** Assigns the selected seats to the zone at index `place` in the plan's list. */
 export const painting = (place: number): EditorCommand =>
   editing(String(place + 1), 'seats', (plan, selection) => {
     const zone = plan.zones[place]
     return zone ? marked(plan, selection, { zone: zone.zoneId }) : plan
   })
 
-/** Runs a command, or says what it lacks. */
+/** Runs a command, or explains why it cannot run. */
 export function carryOut(editor: Editor, { needs, run }: EditorCommand): void {
   const { isReadOnly, placing, seats, selection, say } = editor
   const hasSeats = !placing && seats.length > 0

@@ -14,11 +14,11 @@ import { useKeys } from './use-keys'
 export interface HallEditorProps {
   plan: HallPlan
   licensedCapacity: number | undefined
-  /** Called once for each finished edit, which is one step of undo. Absent: the plan is only read. */
+  /** Called once per completed edit, which is one undo step. If omitted, the plan is read-only. */
   onPlan?: ((plan: HallPlan) => void) | undefined
 }
 
-/** The plan, the tools that change it, and the line that says what is wrong. Fills the room that it is given. */
+/** The plan, its editing tools and the problem line. Fills its container. */
 export function HallEditor({ plan, licensedCapacity, onPlan }: HallEditorProps) {
   const editor = useEditor(plan, onPlan)
   const check = usePlanCheck(plan, licensedCapacity)

@@ -12,7 +12,7 @@ import { Legend } from './map/legend'
 import { useHover } from './map/use-hover'
 import { ProblemLine, usePlanCheck } from './problem-line'
 
-/** A plan as the editor draws it, to look at only, above the line that says what is wrong. Fills its room. */
+/** A read-only view of a plan as the editor draws it, with the problem line below. Fills its container. */
 export function PlanPreview(props: {
   plan: HallPlan
   licensedCapacity: number | undefined

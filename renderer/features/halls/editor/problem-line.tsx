@@ -12,7 +12,7 @@ export interface PlanCheck {
   places: number
 }
 
-/** Checks a plan after it has been drawn, so that a large plan shows an edit first. */
+/** Validates a plan after rendering, so that edits to a large plan appear without delay. */
 export function usePlanCheck(plan: HallPlan, licensedCapacity: number | undefined): PlanCheck {
   const checked = useDeferredValue(plan)
   return useMemo(
@@ -39,12 +39,12 @@ function lookOf(worst: PlanProblem | undefined) {
 }
 
 interface ProblemLineProps extends PlanCheck {
-  /** Says what of the typed lines or the file is not in the plan, or what they would remove. */
+  /** A warning about parts of the typed lines or file that were left out of the plan, or about anything they would remove. */
   unread?: string | undefined
   children?: ReactNode
 }
 
-/** The one line that says what is wrong: the worst problem, and how many others there are. */
+/** A single line showing the most serious problem and the number of other problems. */
 export function ProblemLine({ problems, places, unread, children }: ProblemLineProps) {
   const [worst, ...others] = problems
   const { Icon, look } = unread && !worst ? looks.warning : lookOf(worst)

@@ -23,26 +23,26 @@ import { type Placing, type ToolOptions, usualOptions } from './tools/tools'
 
 export type Tab = 'sell' | 'arrange' | 'labels' | 'section'
 
-/** The keyboard's place on the plan. A selection is extended from `anchor` to `seatId`. */
+/** The keyboard cursor on the plan. A selection is extended from `anchor` to `seatId`. */
 export interface Cursor {
   seatId: string
   anchor: string
 }
 
-/** What commands can ask of the map. */
+/** The map methods available to commands. */
 export interface MapHandle extends ZoomActs {
   focus(): void
-  /** Brings the selection into sight. */
+  /** Scrolls the selection into view. */
   reveal(selection: PlanSelection): void
 }
 
-/** The editor's state, and everything that changes it. Commands, the map and the panel share it. */
+/** The editor's state and actions, shared by the commands, the map and the panel. */
 export interface Editor {
   plan: HallPlan
   drawn: DrawnPlan
   isReadOnly: boolean
   selection: PlanSelection
-  /** The selected things that the plan has: undo may have taken some away. */
+  /** The selected items that still exist in the plan, since undo may have removed some. */
   seats: FoundSeat[]
   shapes: PlanShape[]
   cursor: Cursor | undefined
@@ -50,21 +50,21 @@ export interface Editor {
   placing: Placing | undefined
   options: ToolOptions
   tab: Tab
-  /** The place in the plan's list of the zone whose name and colour are being changed. */
+  /** The index of the zone whose name and colour are being edited. */
   openZone: number | undefined
   /** Why the last command did nothing. */
   notice: string | undefined
   rootRef: RefObject<HTMLDivElement | null>
   mapRef: RefObject<MapHandle | null>
   select(selection: PlanSelection, cursor?: Cursor): void
-  /** Makes `plan` the next step of the history. */
+  /** Pushes `plan` onto the undo history. */
   edit(plan: HallPlan, selection?: PlanSelection): void
   setPlacing(placing: Placing | undefined): void
   setOptions(options: Partial<ToolOptions>): void
   setTab(tab: Tab): void
   setOpenZone(place: number | undefined): void
   say(notice: string | undefined): void
-  /** Renders what `change` does at once and focuses the panel's field `name`, so that the very next key lands in it. */
+  /** Runs `change`, renders synchronously and focuses the panel field `name`, so that it receives the very next key press. */
   ask(name: string, change?: () => void): void
 }
 
@@ -133,6 +133,6 @@ const limits: [count: (plan: HallPlan) => number, most: number][] = [
   [plan => plan.zones.length, zonesAtMost],
 ]
 
-/** Whether an edit adds more than a plan can hold. A plan that was imported too large can still be cut down. */
+/** Whether an edit exceeds the plan's size limits. An oversized imported plan can still be reduced. */
 const outgrows = (before: HallPlan, after: HallPlan): boolean =>
   limits.some(([count, most]) => count(after) > Math.max(most, count(before)))

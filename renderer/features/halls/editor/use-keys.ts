@@ -15,7 +15,7 @@ export const taking = (tool: EditorTool): EditorCommand => ({
   run: editor => takeTool(editor, tool),
 })
 
-/** The first nine zones have a key. */
+/** The first nine zones have a shortcut. */
 export const zonesWithKeys = 9
 
 const allCommands: EditorCommand[] = [
@@ -25,7 +25,10 @@ const allCommands: EditorCommand[] = [
   { ...commands.remove, key: 'Backspace' },
 ]
 
-/** A key as it stands beside a button. Shift counts for letters only: some keyboards need it for digits and signs. */
+/**
+ * A key's name as shown beside a button. Shift applies only to letters, because some keyboards need it for digits and
+ * symbols.
+ */
 function nameOf(event: KeyboardEvent): string {
   const key = latinKey(event)
   const isLetter = /^\p{L}$/u.test(key)
@@ -37,10 +40,10 @@ function nameOf(event: KeyboardEvent): string {
   return [...held, isLetter ? key.toUpperCase() : key].filter(Boolean).join('+')
 }
 
-/** Fields, menus and dialogs keep their keys. */
+/** Fields, menus and dialogs handle their own keys. */
 const withOwnKeys = 'input:not([type=checkbox], [type=color]), textarea, select, [role=menu], [role$=dialog]'
 
-/** Handles the editor's keys wherever the focus is. `more` are commands that depend on the plan. */
+/** Handles the editor's shortcuts wherever the focus is. `more` holds extra commands that depend on the plan. */
 export function useKeys(editor: Editor, more: readonly EditorCommand[]): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const { target, key } = event
@@ -70,10 +73,10 @@ const arrows: Record<string, Point | undefined> = {
   ArrowDown: { x: 0, y: usualStep.row },
 }
 
-/** An arrow moves things by one seat or row, and with Shift by this part of that. */
+/** An arrow key moves the selection by one seat or row, or by this fraction of one with Shift. */
 const fineStep = 0.1
 
-/** The keys that place a tool, move the selection or walk the seats. @returns whether the key was one of them */
+/** Handles the keys that position a tool, move the selection or navigate between seats. @returns whether the key was handled */
 function onPlan(editor: Editor, event: KeyboardEvent): boolean {
   const { plan, placing, selection, seats } = editor
   const arrow = arrows[event.key]

@@ -11,7 +11,7 @@ import { planFilesText as text } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { savePlanFile, useBooksWords } from './save'
 
-/** Saves a plan as a file. `name` names the hall and the layout. */
+/** Saves a plan as a file. `name` identifies the hall and the layout. */
 export function ExportMenu({ plan, name }: { plan: HallPlan; name: string }) {
   const [isOpen, setOpen] = useState(false)
   const booksWords = useBooksWords()

@@ -20,12 +20,12 @@ export interface ImportViewProps {
   onCancel(): void
 }
 
-/** The trial of an import: shows a file's plan and its open questions before anything is written. */
+/** The import preview. Shows a file's plan and any open questions before anything is saved. */
 export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportViewProps) {
   const { brought, bring, isOver } = useBrought()
   useEffect(() => void bring(takeWaitingPlan()), [bring])
   const { name = '', file } = brought ?? {}
-  // A file that is mended and brought again keeps its answers.
+  // Answers are kept by file name, so they survive when a file is corrected and imported again.
   const [given, setGiven] = useState<Record<string, PlanAnswers>>({})
   const answers = given[name]
   const { trial, refusal } = useMemo(() => tried(file, plan, answers), [file, plan, answers])

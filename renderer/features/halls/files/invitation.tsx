@@ -16,7 +16,7 @@ const kinds = [
 ]
 
 interface InvitationProps {
-  /** The file that is being read, or was refused. */
+  /** The name of the file that is being read or was rejected. */
   name: string
   refusal: Sentence | undefined
   isReading: boolean
@@ -33,7 +33,7 @@ const saveTemplate = () =>
     csvText(exportText.planTemplate.lines, format.decimalMark),
   )
 
-/** Asks for a file, and says which files can be read. */
+/** Prompts for a file and lists the supported formats. */
 export function Invitation({ name, refusal, isReading, isOver, onChoose, onCancel }: InvitationProps) {
   return (
     <div className="grid min-h-0 overflow-y-auto p-4">

@@ -4,7 +4,7 @@ import type { Sentence } from '../../../ui/text'
 import { planFilesText as text } from '../../../ui/text/later'
 import { bytesOf, useBroughtFile } from '../../../ui/use-brought-file'
 
-/** What somebody has chosen, dropped or pasted. It has neither `file` nor `refusal` while it is being read. */
+/** A file that the user has chosen, dropped or pasted. Neither `file` nor `refusal` is set while it is being read. */
 export interface UploadedPlan {
   name: string
   file?: PlanFile

@@ -3,7 +3,7 @@ import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { importsText } from '../../../ui/text/later'
 
-/** A plan that was dropped on the import's page. The next layout that is opened tries it. */
+/** A plan file dropped on the import page. The next layout to be opened previews it. */
 export const useWaitingPlan = create<{ file?: File | undefined }>(() => ({}))
 
 export function takeWaitingPlan(): File | undefined {

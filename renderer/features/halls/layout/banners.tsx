@@ -24,7 +24,7 @@ export function FailureBanner({ failure, isKept = false }: { failure: unknown; i
   )
 }
 
-/** Says what became of the changes that an earlier window could not save. */
+/** Explains what happened to changes that an earlier window could not save. */
 export const LeftOver = ({ is }: { is: NonNullable<EditingState['leftOver']> }) => (
   <Banner tone={is === 'shown' ? 'ok' : 'warn'} title={text.leftOver[is].title}>
     {text.leftOver[is].body}
@@ -37,7 +37,7 @@ interface OtherEditorProps {
   other: NonNullable<HallRow['editor']>
 }
 
-/** Says who edits the hall, and offers to take it over. */
+/** Shows who is editing the hall, and offers to take over. */
 export function OtherEditor({ hallId, editorId, other }: OtherEditorProps) {
   const since = dayAndTime(other.since, Date.now(), useTimeZone())
   const { state, busy, run } = useAction(async () => {
@@ -59,7 +59,7 @@ export function OtherEditor({ hallId, editorId, other }: OtherEditorProps) {
   )
 }
 
-/** Says what publishing has changed, and leads to the performances that still use an older version. */
+/** Summarises the effect of publishing, and links to the performances that still use an older version. */
 export function Published({ id, layout }: { id: LayoutId; layout: HallRow['layouts'][number] }) {
   const [, navigate] = useLocation()
   const { behind, versions } = layout

@@ -8,14 +8,17 @@ import type { LayoutId } from '../paths'
 import type { PlanDraftStore } from './kept-plan'
 
 export interface EditingState {
-  /** Every plan of this window, the oldest first. `at` is the one that is shown; the plans after it were undone. */
+  /** This window's undo history, oldest first. `at` is the index of the current plan; later plans have been undone. */
   history: HallPlan[]
   at: number
-  /** The plan that the cluster has, as far as this window knows. */
+  /** The last known plan stored in the cluster. */
   stored: { plan: HallPlan; textId: string | undefined; isOwn: boolean } | undefined
   /** Why the last save or read failed. */
   failure: unknown
-  /** An earlier window left a plan unsaved. It is shown again, or is one step of undo if somebody has saved since. */
+  /**
+   * Set if an earlier window left a plan unsaved. That plan is restored, or is available through undo if a newer one has
+   * been saved since.
+   */
   leftOver: 'shown' | 'under-undo' | undefined
 }
 
@@ -34,7 +37,7 @@ const restMs = ({ sections }: HallPlan) =>
 
 export type Editing = ReturnType<typeof createEditing>
 
-/** One window's work on a layout: its plans for undo, and the saving of the shown plan as the draft. Draws nothing. */
+/** One window's editing session for a layout. Keeps the undo history and saves the current plan as the draft. Has no UI. */
 export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId, keeper: PlanDraftStore) {
   const editorId = newId()
   const to = { hallId, layoutId, editorId }
@@ -50,10 +53,10 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
   let mayEdit = true
   let isShown = false
   let hasKept = false
-  /** The saves that got no answer. The cluster may have one of them all the same. */
+  /** Saves that got no response. The cluster may still have committed one of them. */
   const unanswered = new Set<string | undefined>()
 
-  /** Saves and reads run one after another, so that none of them works on an outdated plan. */
+  /** Serialises saves and reads, so that none of them works on a stale plan. */
   function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     const result = queue.then(work)
     queue = result.catch(() => {})
@@ -74,17 +77,17 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
     keep()
   }
 
-  /** Keeps the shown plan on this computer for as long as the cluster does not have it. */
+  /** Keeps a local copy of the current plan until it is saved to the cluster. */
   function keep() {
     const state = store.getState()
     const plan = shownPlan(state)
-    // A window that has nothing of its own to keep leaves alone what another window has kept.
+    // A window with no unsaved changes must not overwrite another window's local copy.
     if (plan && (isUnsaved(state) || hasKept))
       keeper.write(isUnsaved(state) ? { plan, basedOn: state.stored?.textId } : undefined)
     hasKept = plan !== undefined && isUnsaved(state)
   }
 
-  /** Saves now, and again later if that fails. */
+  /** Saves now, and retries later on failure. */
   async function save(): Promise<void> {
     clearTimeout(timer)
     keep()
@@ -95,7 +98,7 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
     if (!isShown) close()
   }
 
-  // The list of halls shows who edits. If these two fail, the next save says why.
+  // These calls let the hall list show who is editing. Errors are ignored, because the next save reports them.
   const open = () => void halls.open({ hallId, editorId, takeOver: false }).catch(() => {})
   const close = () => void halls.close({ hallId, editorId }).catch(() => {})
 
@@ -111,7 +114,7 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
     saveIn(restMs(plan))
   }
 
-  /** A plan that somebody else saved is one more step of undo, so it never costs this window its own work. */
+  /** A plan saved by another user is added to the undo history, so this window never loses its own work. */
   async function read(listed: string | undefined): Promise<void> {
     const { stored } = store.getState()
     if (stored && stored.textId === listed) return
@@ -146,15 +149,15 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
     store,
     close,
     save,
-    /** Makes this window the hall's editor, unless another window is. */
+    /** Takes the hall's edit lock, unless another window holds it. */
     enter() {
       isShown = true
       open()
-      // Another window may have left a plan unsaved since this one last showed it.
+      // Another window may have left an unsaved plan since this one last showed the layout.
       const state = store.getState()
       if (state.stored && !isUnsaved(state)) takeUpLeftOver(state.stored.plan, state.stored.textId)
     },
-    /** Saves what is left, and then lets others edit. */
+    /** Saves any pending changes, then releases the edit lock. */
     leave() {
       isShown = false
       store.setState({ leftOver: undefined })
@@ -165,22 +168,22 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
       if (plan !== history[at]) show([...history.slice(0, at + 1), plan], at + 1)
       store.setState({ leftOver: undefined })
     },
-    /** Undoes with -1, and does again with 1. */
+    /** Pass -1 to undo and 1 to redo. */
     step(by: -1 | 1) {
       const { history, at } = store.getState()
       show(history, at + by)
       store.setState({ leftOver: undefined })
     },
-    /** Reads the layout's newest plan, unless it is the stored one. `listed`: its `textId` in the list of halls. */
+    /** Loads the layout's latest plan, unless it is already loaded. `listed` is its `textId` in the hall list. */
     follow: (listed: string | undefined) =>
       inTurn(() => read(listed)).catch((failure: unknown) => store.setState({ failure })),
-    /** While another window edits the hall, this one saves nothing. */
+    /** This window does not save while another window is editing the hall. */
     setMayEdit(may: boolean) {
       mayEdit = may
       if (may) saveIn(retryMs)
       else store.setState({ failure: undefined })
     },
-    /** Saves the shown plan and publishes it. */
+    /** Saves the current plan and publishes it. */
     publish: () =>
       inTurn(async () => {
         await saveShown()

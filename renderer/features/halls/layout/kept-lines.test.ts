@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { emptyPlan } from '#shared/halls/plan'
 import { keptLines } from './kept-lines'
 
-it('undoes typed lines with their plan, and brings them back with it', () => {
+it('undoes and redoes typed lines together with their plan', () => {
   const stored = new Map<string, string>()
   const kept = keptLines(
     { getItem: key => stored.get(key) ?? null, setItem: stored.set.bind(stored) },

@@ -1,11 +1,11 @@
 import { emptyPlan, type HallPlan } from '#shared/halls/plan'
 
-/** The lines of the plans before and after each typing, for undo and redo. */
+/** The lines for the plans before and after each text edit, for undo and redo. */
 const linesOf = new WeakMap<HallPlan, string>()
 
 export type KeptLines = ReturnType<typeof keptLines>
 
-/** Keeps a layout's typed lines on this computer, so that they outlast the window and can be corrected later. */
+/** Stores a layout's typed lines on this computer, so that they survive closing the window and can be corrected later. */
 export function keptLines(memory: Pick<Storage, 'getItem' | 'setItem'>, name: string) {
   const [draftKey, usedKey] = [`ticketcd.lines.${name}`, `ticketcd.used-lines.${name}`]
   const used = () => memory.getItem(usedKey) ?? ''
@@ -14,17 +14,17 @@ export function keptLines(memory: Pick<Storage, 'getItem' | 'setItem'>, name: st
     memory.setItem(draftKey, '')
   }
   return {
-    /** The lines that the shown plan was drawn from. */
+    /** The lines that the current plan was generated from. */
     used,
-    /** What was typed since, and not used. */
+    /** Text typed since then that has not been applied. */
     draft: () => memory.getItem(draftKey) ?? '',
     setDraft: (lines: string) => memory.setItem(draftKey, lines),
     take(lines: string, before: HallPlan, after: HallPlan) {
-      // All new layouts share the one empty plan.
+      // All new layouts share the same empty plan object.
       linesOf.set(before, before === emptyPlan ? '' : used()).set(after, lines)
       setUsed(lines)
     },
-    /** Call it with each plan that is shown. */
+    /** Call this whenever a different plan is shown. */
     follow(plan: HallPlan) {
       const lines = linesOf.get(plan)
       if (lines !== undefined && lines !== used()) setUsed(lines)

@@ -2,13 +2,13 @@ import { z } from 'zod'
 import { packPlan, unpackPlan } from '#shared/halls/packed'
 import type { HallPlan } from '#shared/halls/plan'
 
-/** A plan that could not be saved. `basedOn` is the `textId` of the saved plan that it was made from. */
+/** A plan that could not be saved. `basedOn` is the `textId` of the saved plan that it was derived from. */
 export interface KeptPlan {
   plan: HallPlan
   basedOn: string | undefined
 }
 
-/** Keeps one user's unsaved plan of one layout on this computer, past the end of its window. */
+/** Stores one user's unsaved plan for one layout on this computer, so that it survives closing the window. */
 export interface PlanDraftStore {
   read(): KeptPlan | undefined
   write(kept: KeptPlan | undefined): void
@@ -35,7 +35,7 @@ export function planKeeper(
         if (kept) memory.setItem(key, JSON.stringify({ pieces: packPlan(kept.plan), basedOn: kept.basedOn }))
         else memory.removeItem(key)
       } catch {
-        // A full storage must not keep the plan from being saved to the cluster.
+        // Full local storage must not prevent the plan from being saved to the cluster.
       }
     },
   }

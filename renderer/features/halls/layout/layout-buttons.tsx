@@ -6,7 +6,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 
 const text = hallsText.layout
 
-/** What can be done with a layout's plan now; `false` for what cannot. */
+/** The actions for a layout's plan. Unavailable actions are `false`. */
 export type LayoutActs = Record<
   'undo' | 'redo' | 'type' | 'import' | 'publish' | 'putOnSale',
   (() => unknown) | false
@@ -15,13 +15,13 @@ export type LayoutActs = Record<
 interface LayoutButtonsProps {
   acts: LayoutActs
   isBusy: boolean
-  /** Whether the key that publishes was just pressed for something else. */
+  /** Whether the publish shortcut was just pressed for another action. */
   isSamePress(): boolean
   /** Shown before the main button. */
   children: ReactNode
 }
 
-/** The buttons above a layout's plan, and their keys. */
+/** The buttons above a layout's plan, and their shortcuts. */
 export function LayoutButtons({ acts, isBusy, isSamePress, children }: LayoutButtonsProps) {
   const { undo, redo, type, publish, putOnSale } = acts
   usePageKeys({

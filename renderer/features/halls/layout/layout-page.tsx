@@ -19,12 +19,12 @@ import { TypingView } from './typing-view'
 import { useEditing } from './use-editing'
 
 const text = hallsText.layout
-/** The key that takes a plan also publishes it. Pressed twice within this time, it only takes the plan. */
+/** The same key applies a plan and publishes it. A double press within this time only applies the plan. */
 const samePressMs = 500
 
 type LayoutPageView = 'editor' | 'typing' | 'import'
 
-/** The newest plan of a layout: it is typed, imported or drawn here, saved as the draft by itself, and published. */
+/** The page for a layout's latest plan, where it is typed, imported or drawn, autosaved as a draft, and published. */
 export function LayoutPage(id: LayoutId) {
   return <WithLayout {...id}>{found => <Layout {...found} />}</WithLayout>
 }
@@ -37,7 +37,7 @@ function Layout(found: FoundLayout) {
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
   const [chosen, choose] = useState<LayoutPageView | undefined>(() => useWaitingPlan.getState().file && 'import')
   const takenAt = useRef(Number.NEGATIVE_INFINITY)
-  // What became of publishing is shown until the plan changes.
+  // The result of publishing is shown until the plan changes.
   const [tried, setTried] = useState<HallPlan>()
   const [, navigate] = useLocation()
   const plan = shownPlan(state)

@@ -14,7 +14,7 @@ export interface FoundLayout {
   layout: HallRow['layouts'][number]
 }
 
-/** Renders its children with a layout from the live list of halls, or says that there is no such layout. */
+/** Renders its children with a layout from the live hall list, or a not-found message. */
 export function WithLayout({
   hallId,
   layoutId,
@@ -31,7 +31,7 @@ export function WithLayout({
   )
 }
 
-/** A hall's name, with the layout's where the hall has several. */
+/** The hall's name, plus the layout's name if the hall has several. */
 export const titleOf = ({ hall, layout }: FoundLayout): string =>
   hall.layouts.length > 1 ? `${hall.name} · ${layout.name}` : hall.name
 
@@ -40,12 +40,12 @@ interface PlanPageProps {
   /** Shown beside the title. */
   state: ReactNode
   actions: ReactNode
-  /** Strips between the header and the plan. */
+  /** Banners between the header and the plan. */
   banners?: ReactNode
   children: ReactNode
 }
 
-/** A page that gives a plan the whole window, below one line of header. */
+/** A page that shows a plan across the whole window, below a one-line header. */
 export function PlanPage({ title, state, actions, banners, children }: PlanPageProps) {
   return (
     <WidePage {...{ title, actions }} back={{ href: hallsPath, label: text.back }} about={state}>
@@ -55,7 +55,7 @@ export function PlanPage({ title, state, actions, banners, children }: PlanPageP
   )
 }
 
-/** The state of the shown plan, for the header. A narrow window leaves out what `says` adds. */
+/** The current plan's state, for the header. The `says` text is hidden in a narrow window. */
 export function VersionState({ state, says }: Pick<VersionRow, 'state'> & { says: string }) {
   return (
     <>

@@ -19,7 +19,7 @@ const retyped = (used: string, lines: string, plan: HallPlan) =>
 const problemsShown = 50
 
 interface TypingViewProps {
-  /** The plan that the lines are drawn into. */
+  /** The plan that the typed lines are applied to. */
   plan: HallPlan
   licensedCapacity: number | undefined
   kept: KeptLines
@@ -27,7 +27,7 @@ interface TypingViewProps {
   onCancel(): void
 }
 
-/** Lines of text beside the plan that they draw. */
+/** A text editor for the lines, beside a preview of the resulting plan. */
 export function TypingView({ plan, licensedCapacity, kept, onDone, onCancel }: TypingViewProps) {
   const [used] = useState(kept.used)
   const [lines, showLines] = useState(() => completed(used, kept.draft(), plan))
@@ -49,7 +49,7 @@ export function TypingView({ plan, licensedCapacity, kept, onDone, onCancel }: T
     losses.length > 0 && text.typeAll,
     ...unmarked.map(({ name, count }) => text.losesMarks(name, count)),
   ]
-  // Reads the lines again, because the preview may lag behind them. A line with a problem is selected, not dropped.
+  // Parses the lines again, because the preview may be stale. An invalid line is selected rather than dropped.
   function take() {
     const now = retyped(used, lines, plan)
     if (now.problems[0]) selectLine(now.problems[0].line)

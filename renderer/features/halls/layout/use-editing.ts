@@ -8,19 +8,19 @@ import type { LayoutId } from '../paths'
 import { createEditing, type Editing, isUnsaved, retryMs } from './editing'
 import { planKeeper } from './kept-plan'
 
-/** A user who leaves a layout and comes back can still undo, and still has what could not be saved. */
+/** Keeps the undo history and unsaved changes when a user leaves a layout and returns. */
 const begun = new Map<string, Editing>()
 
 function editingOf(username: string | undefined, id: LayoutId): Editing {
   const key = `${username} ${id.hallId} ${id.layoutId}`
-  // What was drawn in a training goes with it.
+  // Plans drawn in training mode are discarded when training ends.
   const memory = trainingId ? sessionStorage : localStorage
   const editing = begun.get(key) ?? createEditing(terminal.halls, id, planKeeper(memory, key))
   begun.set(key, editing)
   return editing
 }
 
-/** Makes this window the hall's editor while the page is shown, unless another window is. */
+/** Holds the hall's edit lock while the page is shown, unless another window has it. */
 export function useEditing(hall: HallRow, layoutId: string, textId: string | undefined) {
   const { hallId } = hall
   const username = useUser()?.username
@@ -48,7 +48,7 @@ export function useEditing(hall: HallRow, layoutId: string, textId: string | und
   useEffect(() => editing.setMayEdit(mayEdit), [editing, mayEdit])
   useEffect(() => {
     void editing.follow(textId)
-    // This asks the terminal only if the first read has failed.
+    // This only calls the terminal if the first read failed.
     const timer = setInterval(editing.follow, retryMs, textId)
     return () => clearInterval(timer)
   }, [editing, textId])

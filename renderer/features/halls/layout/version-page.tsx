@@ -14,7 +14,7 @@ import { layoutPath } from '../paths'
 import { FailureBanner } from './banners'
 import { PlanPage, titleOf, VersionState, WithLayout } from './plan-page'
 
-/** An earlier version of a layout, to read, to export, or to begin a new draft with. */
+/** An earlier version of a layout, which can be viewed, exported or used to start a new draft. */
 export function VersionPage({ hallId, layoutId, version }: PlanVersionId) {
   const id = { hallId, layoutId }
   const [, navigate] = useLocation()

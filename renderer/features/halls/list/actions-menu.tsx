@@ -11,12 +11,12 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 
 interface ActionsMenuProps<Action extends string> {
   label: string
-  /** The words of each action that is offered now. */
+  /** The label of each available action. */
   actions: Partial<Record<Action, string | false | undefined>>
   onAction(action: Action): void
 }
 
-/** The rarer actions of a hall or a layout. */
+/** The less common actions for a hall or a layout. */
 export function ActionsMenu<Action extends string>({ label, actions, onAction }: ActionsMenuProps<Action>) {
   const offered = (Object.keys(actions) as Action[]).filter(action => actions[action])
   return (
@@ -35,7 +35,7 @@ export function ActionsMenu<Action extends string>({ label, actions, onAction }:
   )
 }
 
-/** The form or the question that an action of the menu opens. Escape closes it. */
+/** The form or confirmation opened by a menu action. Escape closes it. */
 export function ActionPanel({ onClose, children }: { onClose(): void; children: ReactNode }) {
   usePageKeys({ Escape: onClose })
   return (
@@ -48,7 +48,7 @@ export function ActionPanel({ onClose, children }: { onClose(): void; children: 
   )
 }
 
-/** Asks before a step that cannot be undone. */
+/** Asks for confirmation before an irreversible action. */
 export function Question({ asks, button, onYes }: { asks: string; button: string; onYes(): Promise<void> }) {
   const { state, busy, run } = useAction(onYes)
   return (

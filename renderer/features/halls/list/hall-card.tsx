@@ -9,7 +9,7 @@ import { ActionPanel, ActionsMenu, Question } from './actions-menu'
 import { HallForm } from './hall-form'
 import { LayoutRows } from './layout-rows'
 
-/** One hall: who edits it, and its layouts. */
+/** Shows a hall's layouts and who is editing it. */
 export function HallCard({ hall, others }: { hall: HallRow; others: readonly HallRow[] }) {
   const { hallId, name, editor, licensedCapacity } = hall
   const [action, setAction] = useState<'edit' | 'remove'>()

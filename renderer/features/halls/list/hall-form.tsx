@@ -12,7 +12,7 @@ import { useForm } from '../../../ui/use-form'
 const text = hallsText.form
 
 interface HallFormProps {
-  /** The hall that is changed; absent for a new one. */
+  /** The hall to edit, or undefined for a new one. */
   hall?: HallRow
   /** The other halls, whose names are taken. */
   taken: readonly { name: string }[]
@@ -46,7 +46,7 @@ export function HallForm({ hall, taken, button, onSend, children }: HallFormProp
   )
 }
 
-/** What is wrong with the name of a hall or a layout. */
+/** Validates the name of a hall or a layout. */
 export function nameProblem(name: string, taken: readonly { name: string }[]): { name?: string } {
   if (name.trim() === '') return { name: text.noName }
   return taken.some(other => folded(other.name) === folded(name.trim())) ? { name: text.nameTaken } : {}

@@ -16,7 +16,7 @@ import { layoutPath } from '../paths'
 import { HallCard } from './hall-card'
 import { HallForm } from './hall-form'
 
-/** The venue's halls with their layouts and versions, live, and the form for a new hall. */
+/** A live list of the venue's halls with their layouts and versions, and the form for a new hall. */
 export function HallsPage() {
   const list = useHalls()
   const choices = useRead(() => terminal.events.choices()).answer
@@ -54,7 +54,7 @@ export function HallsPage() {
 function NewHall({ list }: { list: HallList }) {
   const [, navigate] = useLocation()
   const [takesLoose, setTakesLoose] = useState(false)
-  // A retry after a lost answer sends the same id, and so creates no second hall.
+  // A retry after a lost response sends the same id, so it does not create a duplicate hall.
   const [ids] = useState(() => new Map<string, string>())
   return (
     <Card title={text.newHall}>

@@ -22,7 +22,7 @@ interface ActionProps extends FoundLayout {
   onDone(): void
 }
 
-/** The form or the question of an action on a layout. */
+/** The form or confirmation for an action on a layout. */
 export function LayoutActionForm(props: ActionProps) {
   const { hall, layout, action, onDone } = props
   const id = { hallId: hall.hallId, layoutId: layout.layoutId }
@@ -36,7 +36,7 @@ export function LayoutActionForm(props: ActionProps) {
   return <NameForm {...props} />
 }
 
-/** Renames a layout, or begins a new one with its newest plan. The copy's seats are the same seats, with their ids. */
+/** Renames a layout, or creates a new one from its latest plan. The copy keeps the same seat ids. */
 function NameForm({ hall: { hallId, layouts }, layout, action, onDone }: ActionProps) {
   const isCopy = action === 'copy'
   const [layoutId] = useState(() => (isCopy ? newIdFor('layout') : layout.layoutId))

@@ -11,7 +11,7 @@ import { VersionTag } from '../version-tag'
 import { ActionPanel, ActionsMenu } from './actions-menu'
 import { type LayoutAction, LayoutActionForm } from './layout-actions'
 
-/** A layout with its versions. Retired versions that no performance uses are folded away. */
+/** A layout with its versions. Retired versions that no performance uses are collapsed. */
 export function LayoutRows({ hall, layout }: FoundLayout) {
   const { name, versions } = layout
   const id = { hallId: hall.hallId, layoutId: layout.layoutId }

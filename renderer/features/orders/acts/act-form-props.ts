@@ -3,18 +3,18 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 
-/** What every form of an act is given. */
+/** The props passed to every action form. */
 export interface ActFormProps {
   view: OrderView
-  /** The tickets that are chosen on the left. */
+  /** The tickets selected on the left. */
   chosen: readonly TicketLine[]
-  /** The goods that are chosen there, by their position in the order. */
+  /** The selected goods, by their position in the order. */
   chosenGoods: readonly number[]
   busy: boolean
   onLeave(): void
 }
 
-/** Whether something is chosen, and something is left out. An act for the whole order must then say so. */
+/** Whether only part of the order is selected. An action on the whole order must then point this out. */
 export function isPartChosen({ view: { order }, chosen, chosenGoods }: ActFormProps): boolean {
   const count = chosen.length + chosenGoods.length
   return count > 0 && count < keptLines(order).length + keptGoods(order).length

@@ -46,7 +46,7 @@ const forms: Record<FormName, [(props: ActFormProps) => React.ReactNode, ManualP
   'cancel-invoice': [CancelInvoiceForm, collecting],
 }
 
-/** The form of one act: what it needs to know, what it will do, and the button that does it. */
+/** The form for one action, with its inputs, a preview of its effect and a confirm button. */
 export function ActForm({ name, ...props }: ActFormProps & { name: keyof typeof forms }) {
   const [Form, help] = forms[name]
   useHelpTopic(help)

@@ -34,19 +34,22 @@ import { StepCard } from './step-card'
 import { steps, takeOverChange } from './steps'
 
 const tickMs = 1_000
-/** These acts apply to all tickets unless some are ticked. */
+/** These actions apply to all tickets unless some are ticked. */
 const forAll: ReadonlySet<ActName> = new Set(['reprint', 'swap'])
-/** These need their tickets chosen. A scanned ticket is theirs, unless others are ticked. */
+/** These actions need a selection of tickets. A scanned ticket is used unless others are ticked. */
 const forChosen: ReadonlySet<ActName> = new Set(['refund', 'part', 'fewer', 'price'])
 const isTyping = () =>
   document.activeElement?.matches('input:not([type=checkbox], [type=radio]), textarea') === true
 
-/** In the forms of a reservation's change and of a postponement, digits go on choosing tickets, unless it asks for a PIN. */
+/**
+ * In the forms for changing a reservation and for a postponement, digits continue to select tickets unless the form asks
+ * for a PIN.
+ */
 const digitsChoose = (name: ActName) =>
   (name === 'give-up' || (forChosen.has(name) && name !== 'refund')) &&
   !document.querySelector('input[type=password]')
 
-/** The acts that the order allows now, each with its key. The chosen act's form replaces the list. */
+/** The actions currently available for the order, each with its shortcut. The selected action's form replaces the list. */
 export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSelection }) {
   const { orderId } = view.order
   const nowMs = useNow(tickMs)
@@ -55,12 +58,13 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   const [, redraw] = useReducer((times: number) => times + 1, 0)
   function setOpen(name: FormName | undefined) {
     useOpenAct.setState({ orderId, name })
-    // A key that waited for this page comes before React has subscribed to the store, and the next key is for the form.
+    // Force a render: a key queued for this page arrives before React has subscribed to the store, and the next key must
+    // reach the form.
     redraw()
   }
-  /** Digits are choosing the tickets of the open act, so its form waits for Enter. */
+  /** Digits are selecting tickets for the open action, so its form is not shown until Enter. */
   const [isChoosing, setChoosing] = useState(false)
-  /** Why the last key did nothing. */
+  /** The reason the last key press had no effect. */
   const [idleKey, setIdleKey] = useState<string>()
   const isLocked = useIsLocked('order', orderId)
   const acts = isLocked ? [] : actsOf({ ...view, nowMs })
@@ -70,13 +74,13 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   const isBusy = step.is === 'sending'
   const isAskedForShift = useDrawerQuestion(state => state.question !== undefined)
   const asking = useAsking(isBusy ? step.step.operationId : undefined)
-  // The form closes when its act is no longer possible, because it was done here or elsewhere.
+  // The form closes when its action is no longer possible, because it was completed here or elsewhere.
   const opened = acts.find(({ name, whyNot }) => name === open && !whyNot)
   const isNoneChosen = chosen.length + chosenGoods.length === 0
   const mustChoose = opened !== undefined && forChosen.has(opened.name) && (isNoneChosen || isChoosing)
 
   useEffect(() => void steps.resume(), [])
-  // Keys that have waited for this page come before its passive effects, and are for the form.
+  // Keys queued for this page arrive before its passive effects run, and must reach the form.
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each order
   useLayoutEffect(() => {
     const begun =
@@ -89,13 +93,13 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   useEffect(() => {
     takeOverChange(view.order)
     return () => {
-      // Whoever opens the order later must not read “Give back” and pay a second time.
+      // Clear the result, so that the next person to open the order does not see the refund instruction and pay twice.
       const last = steps.store.getState()
       if ((last.is === 'done' || last.is === 'refused') && last.step.orderId === orderId) steps.clear()
     }
   }, [orderId])
 
-  // Listen before the first paint: a practised cashier presses keys at once.
+  // Listen before the first paint, because an experienced cashier starts typing immediately.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || isPaletteOpen()) return
@@ -129,7 +133,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
     setChoosing(false)
     if (forChosen.has(name) && isNoneChosen && choice.scanned && !choice.isOfParty)
       choice.toggle(ticketKey(choice.scanned))
-    // The counter shows one performance, so all these dates would get their seats on that night.
+    // The counter shows one performance, so all these dates would get seats for that one night.
     const spansSeason = new Set(meant.flatMap(line => (line.season ? line.eventId : []))).size > 1
     const movesSeats = name === 'exchange' || name === 'seats'
     if (movesSeats && spansSeason) setIdleKey(ordersText.dateByDate)
@@ -143,7 +147,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   /** The cashier picks the new places at the counter, with its usual map and keys. */
   function choosePlaces(given: readonly TicketLine[]) {
     const [first] = meant
-    // While the customer before is still served, the counter stays at her performance.
+    // If the previous customer is still being served, the counter stays on their performance.
     const isBegun = first && exchanging.begin(view.order, given) && exchangeInForce(useExchange.getState())
     const isOver = view.over?.some(({ eventId }) => eventId === first?.eventId)
     if (isBegun && !isOver) navigate(counterPath(first.eventId))
@@ -170,7 +174,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   return (
     <>
       <DrawerQuestion />
-      {/* Only hidden, so that the act's form keeps its input. */}
+      {/* Hidden rather than unmounted, so that the action's form keeps its input. */}
       <section hidden={isAskedForShift} className="shrink-0 p-4">
         {'step' in step && step.step.orderId === orderId && <StepCard state={step} order={view.order} />}
         {idleKey && (
@@ -266,5 +270,5 @@ function duration(ms: number): string {
   return minutes < 120 ? ordersText.minutes(minutes) : ordersText.hours(Math.round(minutes / 60))
 }
 
-/** Whether parts were entered for this payment. */
+/** Whether any part payments have been entered for this payment. */
 const hasParts = (about: string) => partsKept(about).length > 0

@@ -12,9 +12,9 @@ import { formatMoney } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
 import { steps } from './steps'
 
-/* The acts that one key does for a guest whose performance was cancelled or postponed. */
+/* One-key actions for a customer whose performance was cancelled or postponed. */
 
-/** Everything that is due on an order, by method. Cash is rounded as it will be paid. */
+/** All refunds due on an order, by payment method. Cash is rounded to the amount that will be paid. */
 function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, number][] {
   const due = [
     ...payments,
@@ -37,7 +37,10 @@ export const dueInWords = (order: Order): string =>
     )
     .join(', ')
 
-/** A transfer, or a refund at a terminal that the till does not drive, must be made before it is booked. Money that a shop, an agency or an earlier system took needs a look first. */
+/**
+ * Whether the refund can be paid immediately. A bank transfer, or a refund on a standalone card terminal, must be made
+ * before it is recorded. Payments taken by a shop, an agency or a previous system need checking first.
+ */
 export const leavesAtOnce = (order: Order): boolean =>
   dueFromShops(order).length === 0 &&
   !wasPaidElsewhere(order) &&

@@ -23,7 +23,7 @@ import { leaveWhenDone, steps } from './steps'
 
 const text = laterText.cancellingText.window
 
-/** Takes back a postponed performance's tickets: the chosen ones, or all. */
+/** Returns the tickets for a postponed performance: the selected ones, or all of them. */
 export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const performance = postponed.find(event => event.eventId === chosen[0]?.eventId) ?? postponed[0]
@@ -81,7 +81,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   const options = dates.filter(date => day.trim() === '' || date.day === Number(day))
   const chosen = options.find(option => option.value === chosenId) ?? options[0]
   const spendsGift = order.refunds.some(refund => refund.operationId === lostIn && refund.method === 'gift')
-  // The card of a booking that broke off was never handed over.
+  // The gift card from an interrupted rebooking was never handed over.
   const handedOver = order.rebooked?.some(rebooking => rebooking.lostIn === lostIn)
     ? undefined
     : order.refunds.find(refund => refund.operationId === lostIn && refund.method === 'gift' && refund.status === 'paid')

@@ -5,7 +5,7 @@ import { ordersText } from '../../../ui/text/later'
 import type { ActFormProps } from './act-form-props'
 import { Form } from './form'
 
-/** Stands before the form of an act that needs its tickets chosen. Digits go on choosing them until Enter. */
+/** Shown before the form for an action that needs a selection of tickets. Digits select tickets until Enter is pressed. */
 export function ChooseFirst(props: ActFormProps & { title: string; onChooseAll(): void; onChosen(): void }) {
   const { view, chosen, chosenGoods, title, onChooseAll, onChosen, onLeave } = props
   const goods = keptGoods(view.order)

@@ -27,7 +27,10 @@ import { Sum } from './form'
 import { steps } from './steps'
 import { TakeMoney } from './take-money'
 
-/** Takes the money for a reservation or an invoice, which sells the order. A reservation's guest may buy articles too. */
+/**
+ * Takes payment for a reservation or an invoice, completing the sale. A customer collecting a reservation can also buy
+ * merchandise.
+ */
 export function CollectForm({ view, view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
   const mayBeLeft = !invoice && !isAllOver(view)
@@ -86,7 +89,7 @@ export function CollectForm({ view, view: { order }, chosen, busy, onLeave }: Ac
   )
 }
 
-/** The donation that the reservation has already. Until it is paid, the guest may think again. */
+/** The donation already on the reservation. The customer can change their mind until it is paid. */
 function Promised({ order }: { order: Order }) {
   const { orderId, currency, goods = [] } = order
   const minor = goodsMinor(goods.filter(({ kind }) => kind === 'donation'))
@@ -108,7 +111,7 @@ function Promised({ order }: { order: Order }) {
   )
 }
 
-/** What is added to a pick-up. It is kept for as long as the parts of its payment, which were entered for it too. */
+/** Tracks extras added to a collection. They persist for as long as its part payments do, since those cover the extras too. */
 function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing: T) {
   const storageName = `ticketcd.${what}.${orderId}`
   const [added, setAdded] = useState(() =>
@@ -120,7 +123,7 @@ function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing
   return [added, setAdded] as const
 }
 
-/** The venue's articles. The key adds the only one, or leads to their buttons. */
+/** The venue's merchandise. The shortcut adds the item if there is only one, or otherwise focuses the item buttons. */
 function Articles(props: { currency: string; added: readonly MerchandiseItem[]; onAdded(added: MerchandiseItem[]): void }) {
   const { currency, added, onAdded } = props
   const onSale = useTerminal(state => state.welcome?.goods)
@@ -128,7 +131,7 @@ function Articles(props: { currency: string; added: readonly MerchandiseItem[]; 
   const list = useRef<HTMLDivElement>(null)
   const add = (article: MerchandiseItem) => {
     onAdded([...added, article])
-    // The next Enter takes the money.
+    // The next Enter should take the payment.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   }
   const [first, second] = articles

@@ -12,7 +12,7 @@ import { leaveWhenDone, steps } from './steps'
 
 const minuteMs = 60_000
 
-/** Corrects cash that was booked as card, or the other way round. */
+/** Corrects a cash payment that was recorded as card, or vice versa. */
 export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const nowMs = useNow(minuteMs)

@@ -15,11 +15,11 @@ import { TakeMoney } from './take-money'
 
 const text = ordersText.deposit
 
-/** Takes a part of what a reservation or an invoice costs. After its amount, Enter goes on to the payment. */
+/** Takes a part payment for a reservation or an invoice. After the amount is typed, Enter continues to the payment. */
 export function DepositForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const isRaised = useTerminal(state => state.welcome?.goods?.isRaised)
-  // It outlasts a reload, as the parts of its payment do.
+  // The amount survives a reload, like its part payments.
   const storageName = `ticketcd.deposit.${orderId}.${order.payments.length}`
   const [typed, setTyped] = useState(() => sessionStorage.getItem(storageName) ?? '')
   const type = (now: string) => {

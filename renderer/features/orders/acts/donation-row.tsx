@@ -16,28 +16,28 @@ const text = basketText.goods
 
 interface DonationRowProps {
   currency: string
-  /** What is to pay, without the donation. */
+  /** The amount due, excluding the donation. */
   dueMinor: number
   donationMinor: number
   onDonation(minor: number): void
 }
 
-/** A donation beside a payment: the change of the cash that is typed, or any sum. */
+/** Adds a donation to a payment: either the change from the cash entered, or any amount. */
 export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: DonationRowProps) {
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
-  /** The sum in the field, while that is open. */
+  /** The amount in the field, while the field is open. */
   const [typed, setTyped] = useState<string>()
   const typedNow = typed?.trim() ? typedDonation(typed.trim(), currency) : 0
   const isUsual = (minor: number | undefined) =>
     minor !== undefined && (minor === donationMinor || !isOddChange(minor, currency))
   const field = useRef<HTMLDivElement>(null)
-  /** The part of the donation that is change, and the cash that it is left of. */
+  /** The part of the donation that comes from change, and the cash tendered that produced it. */
   const [kept, setKept] = useState<{ changeMinor: number; cashMinor: number }>()
-  /** Cash that was typed, and left no change. */
+  /** A cash amount that was entered but left no change. */
   const [short, setShort] = useState('')
-  /** The donation to which Esc returns. */
+  /** The donation that Esc restores. */
   const before = useRef(0)
-  /** A usual sum counts at once, so that the next key or click can take the money. */
+  /** An ordinary amount applies immediately, so that the next key or click can take the payment. */
   function type(sum: string) {
     setTyped(sum)
     setKept(undefined)
@@ -52,7 +52,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
       () => setTyped(''),
     )
   }
-  /** As at the counter, a sum that the guest has named stays, and other cash replaces the change that was kept. */
+  /** As at the counter, an amount that the customer specified is kept, and a new cash amount replaces the donated change. */
   function begin() {
     const cash = useDesk.getState().typed
     const cashMinor = typedMinor(cash, currency) ?? 0
@@ -110,7 +110,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
         onValue={type}
         onKeyDown={event => {
           if (event.key !== 'Enter' && event.key !== 'Escape') return
-          // This key ends the field, and only the next one is for the form.
+          // This key only closes the field. The next one goes to the form.
           event.preventDefault()
           event.stopPropagation()
           if (event.key === 'Escape') {

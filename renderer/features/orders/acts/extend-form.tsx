@@ -8,7 +8,7 @@ import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
-/** Extends a reservation to one of the times that people usually ask for. */
+/** Extends a reservation to one of the commonly requested times. */
 export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, reservedUntil, lines } = order
   const timeZone = useTimeZone()

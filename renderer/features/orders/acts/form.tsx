@@ -16,22 +16,23 @@ import { approvalText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
 
-/** The target of digits typed while no text field has the focus: the PIN, or else the field that the form marks. */
+/** The field that receives digits typed while no text field has the focus: the PIN, or otherwise the field marked by the form. */
 const digitFields = ['input[type=password]', 'input[data-takes-digits]']
 const besideChosen = 'fieldset:has([type=radio]:checked) [type=radio]:not(:checked)'
 const isText = (focused: Element | null) =>
   focused?.matches('input:not([type=radio], [type=checkbox]), textarea, select') === true
 
 /**
- * The frame of an act's form, with a supervisor's PIN if the cashier needs an approval. Enter confirms, Esc leaves. The
- * focus starts on a field that must be filled first, else the PIN, else the first field, else the button; digits reach their field even after it has moved.
+ * The frame for an action's form, with a supervisor PIN field if approval is needed. Enter confirms and Esc cancels. The
+ * initial focus goes to a required field, the PIN, the first field or the button, in that order of preference. Digits
+ * reach their field even after the focus has moved.
  */
 export function Form(props: {
   title: string
   confirm: string
   kind?: 'primary' | 'danger'
   disabled?: boolean
-  /** Asked before the act is done. Enter does not answer it. */
+  /** A confirmation question shown before the action runs. Enter does not answer it. */
   question?: string | false
   busy: boolean
   supervisor?: ReturnType<typeof useSupervisor>
@@ -49,7 +50,7 @@ export function Form(props: {
     const first = asksApproval
       ? 'input[type=password], input[name=alone]'
       : `input:not(${besideChosen}), button[type=submit]`
-    // The button that opened the form must not keep the next Enter.
+    // Blur the button that opened the form, so that it does not receive the next Enter.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
     const field =
       form.current?.querySelector<HTMLElement>('[data-comes-first]') ??
@@ -65,7 +66,7 @@ export function Form(props: {
       if (/^[\d.,]$/.test(event.key)) {
         const field = digitFields.map(digitField => form.current?.querySelector<HTMLInputElement>(digitField)).find(Boolean)
         field?.focus()
-        // The first digit replaces a proposed sum.
+        // The first digit replaces a suggested amount.
         if (field?.type !== 'password') field?.select()
       } else if (event.key === 'Enter' && !event.repeat && !focused?.matches('button, a')) {
         event.preventDefault()
@@ -137,7 +138,7 @@ export function Form(props: {
   )
 }
 
-/** A choice among a few touch-sized tiles; the arrow keys move between them. */
+/** A small set of touch-sized option tiles. The arrow keys move between them. */
 export function Choices<T extends string>(props: {
   label: string
   value: T | undefined
@@ -184,7 +185,7 @@ export function Choices<T extends string>(props: {
   )
 }
 
-/** Previews an amount that an act will move. */
+/** Previews an amount that an action will charge or refund. */
 export function Sum({ name, children }: { name: string; children: ReactNode }) {
   return (
     <p className="flex items-baseline justify-between gap-3 rounded-control bg-sunken px-3 py-2">

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
 import { paysCash } from './money-back'
 
-it('knows in which step cash leaves the drawer, and that later steps pay nothing again', () => {
+it('identifies the step that pays out cash, and does not pay again in later steps', () => {
   const [early, late] = ['2026-11-01T12:00:00Z', '2026-11-02T12:00:00Z']
   const order = {
     refunds: [

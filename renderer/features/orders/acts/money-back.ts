@@ -6,7 +6,7 @@ import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'
 import { ordersText } from '../../../ui/text/later'
 
-/** What has become of the money that a step gave back, or what the cashier must do for it. All cash is one sum. */
+/** Describes the status of a step's refunds, or what the cashier must do to pay them. All cash is combined into one amount. */
 export function moneyBackOf(order: Order, operationId: string): string[] {
   const { refunds, currency, blank: manualTicket, status } = order
   if (manualTicket !== undefined && status === 'void') return [ordersText.voidOfManualTicket]
@@ -18,7 +18,7 @@ export function moneyBackOf(order: Order, operationId: string): string[] {
   ]
 }
 
-/** Whether cash leaves the drawer in this step: for its own refund, or for one that was due. */
+/** Whether this step pays out cash, either for its own refund or for one that was already due. */
 export const paysCash = (
   { refunds, steps }: Pick<Order, 'refunds' | 'steps'>,
   operationId: string,

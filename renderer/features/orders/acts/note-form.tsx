@@ -6,7 +6,7 @@ import type { ActFormProps } from './act-form-props'
 import { Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
-/** Writes the order's note, which every till then shows. */
+/** Edits the order's note, which is visible on every till. */
 export function NoteForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId } = order
   const [seen] = useState(order.note ?? '')

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { FormName } from '../rules/acts'
 
-/** The act whose form is open, and its order. */
+/** The action whose form is open, and its order. */
 export const useOpenAct = create<{ orderId: string; name: FormName | undefined }>(() => ({
   orderId: '',
   name: undefined,

@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { ordersText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 
-/** Says so when this till's drawer, by the books, does not hold the cash that it is to pay back. */
+/** Warns when the expected cash in this till's drawer does not cover the refund. */
 export function Overdrawn({ aboutToPayMinor = 0 }: { aboutToPayMinor?: number }) {
   const shift = useDrawers(venue => venue?.drawers.find(({ number }) => number === venue.here)?.shift)
   const { answer } = useRead(

@@ -16,12 +16,15 @@ import { Parts } from './parts'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
-/** Money for a performance that was called off has its own act for the way it came, so this one is for the others. */
+/**
+ * Cancellation refunds have a separate action for the original payment method, so this form defaults to a different
+ * method for them.
+ */
 export const PaidBackForm = (props: ActFormProps) => (
   <MoneyBackForm {...props} wantsOtherWay={dueCalledOff(props.view.order).length > 0} />
 )
 
-/** Pays out the money that is due back: the way it came, or another way with a supervisor's approval. */
+/** Pays a refund that is due, to the original payment method or, with supervisor approval, to another. */
 export function MoneyBackForm({
   view: { order },
   busy,

@@ -18,16 +18,16 @@ import { leaveWhenDone, steps } from './steps'
 const minuteMs = 60_000
 const { whole } = ordersText
 
-/** Voids the whole sale: within minutes of it, or later with a supervisor's approval. */
+/** Voids the whole sale. After the first few minutes, this needs supervisor approval. */
 export function VoidForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order, limits, firstPayments = order.payments } = view
   const isPickUp = beganUnpaid(order)
-  // An order for another date was a reservation only for an instant, to get its guest's name.
+  // An order rebooked to another date was only briefly a reservation, so that it could take the customer's name.
   const isForOtherDate = firstPayments[0]?.method !== order.payments[0]?.method
   const depositMinor = depositedMinor(order)
   const { orderId, number, currency } = order
-  // This computer's clock may be wrong, so the terminal has the final say on lateness.
+  // This computer's clock may be wrong, so the terminal decides whether the void is late.
   const [wasLate, setWasLate] = useState(false)
   const supervisor = useSupervisor('void', { isLate: isLate(order, limits, useNow(minuteMs)) || wasLate })
   const parts = firstPayments
@@ -74,7 +74,7 @@ export function VoidForm(props: ActFormProps) {
   )
 }
 
-/** Says that letting an order go makes its deposits due back. */
+/** Explains that releasing or cancelling an order makes its deposits due for refund. */
 function DepositsBack({ order }: { order: Order }) {
   const backMinor = depositedMinor(order)
   return (
@@ -82,7 +82,7 @@ function DepositsBack({ order }: { order: Order }) {
   )
 }
 
-/** Releases a reservation that nobody collects. */
+/** Releases an uncollected reservation. */
 export function ReleaseForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order } = view
@@ -114,7 +114,7 @@ export function ReleaseForm(props: ActFormProps) {
   )
 }
 
-/** Cancels an invoice that nobody pays. */
+/** Cancels an unpaid invoice. */
 export function CancelInvoiceForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order } = view

@@ -12,8 +12,8 @@ import { Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
 /**
- * Reprints tickets for a customer who lost them, which invalidates the old ones. So the form first says whether this
- * till can print; without a printer, the new tickets open as a document.
+ * Reprints lost tickets, which invalidates the old ones, so the form first shows whether this till can print. Without a
+ * printer, the new tickets open as a document.
  */
 export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: ActFormProps) {
   const { orderId } = order
@@ -33,7 +33,7 @@ export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: 
       .then(openNew)
       .then(leaveWhenDone(onLeave))
 
-  /** If this fails, the tickets are still among the documents on the order's page. */
+  /** If this fails, the tickets are still available from the documents on the order's page. */
   async function openNew() {
     if (hasPrinter || steps.store.getState().is !== 'done') return
     await terminal.paper.pdf({ orderId, what: 'tickets', places }).then(showDocument, () => {})

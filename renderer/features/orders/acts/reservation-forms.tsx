@@ -29,7 +29,7 @@ import { costsNow, leaveWhenDone, steps } from './steps'
 const text = ordersText.change
 type ReservationEdit = Pick<Parameters<typeof terminal.orders.changeReservation>[0], 'without' | 'retype'>
 
-/** The frame of a change: what the reservation costs afterwards, and what becomes of its deposit. */
+/** The frame for a reservation change. Shows the new total and the effect on the deposit. */
 function ChangeForm(
   props: ActFormProps & {
     title: string
@@ -42,7 +42,7 @@ function ChangeForm(
   const { view, title, confirm, totalMinor, change, busy, onLeave, children } = props
   const { orderId, currency } = view.order
   const backMinor = Math.max(0, depositedMinor(view.order) - totalMinor)
-  // Only the terminal knows which free tickets are given away.
+  // Only the terminal can determine which free tickets count as comps.
   const [comps, setComps] = useState(0)
   const supervisor = useSupervisor('reservation-changed', { backMinor, comps })
   const send = () =>
@@ -70,14 +70,14 @@ function ChangeForm(
 const isPartOfSeasonTicket = ({ view, chosen }: Pick<ActFormProps, 'view' | 'chosen'>) =>
   restOfSeasonTickets(keptLines(view.order), chosen).length > 0
 
-/** An act that cannot be done with these tickets. */
+/** Shown when an action is not possible for these tickets. */
 const Refused = ({ title, why, onLeave }: Pick<ActFormProps, 'onLeave'> & { title: string; why: string }) => (
   <Form {...{ title, onLeave }} confirm={title} busy={false} disabled onConfirm={onLeave}>
     <Callout tone="warn" title={why} />
   </Form>
 )
 
-/** Takes the chosen tickets out of a reservation. */
+/** Removes the selected tickets from a reservation. */
 export function FewerForm(props: ActFormProps) {
   const { view, chosen } = props
   const isAll = chosen.length === view.order.lines.length
@@ -96,17 +96,17 @@ export function FewerForm(props: ActFormProps) {
   )
 }
 
-/** A price type that some tickets can get, and those tickets then. */
+/** A price type available for some tickets, with the tickets as they would be after the change. */
 interface Retyping {
   priceType: string
   name: string
   priceMinor: number
   lines: TicketLine[]
-  /** Its place among the price keys, if not that in the list. */
+  /** Its position among the price keys, if different from its position in the list. */
   at?: number | undefined
 }
 
-/** Gives the chosen tickets another price type. One date stands for its whole season ticket. */
+/** Changes the price type of the selected tickets. Selecting one date of a season ticket changes all its dates. */
 export function PriceForm(props: ActFormProps) {
   const { view, chosen } = props
   if (chosen.some(line => line.season)) return <SeasonPriceForm {...props} />
@@ -159,7 +159,7 @@ function SeasonPriceForm(props: ActFormProps) {
   return <RetypeForm {...props} {...{ chosen, offered, what }} />
 }
 
-/** The function keys choose the price type. */
+/** The function keys select the price type. */
 function RetypeForm({ offered, what, ...props }: ActFormProps & { offered: Retyping[]; what: string }) {
   const {
     view: { order },
@@ -195,13 +195,13 @@ function RetypeForm({ offered, what, ...props }: ActFormProps & { offered: Retyp
   )
 }
 
-/** Makes two reservations of one, and goes on to take the money for the chosen tickets. */
+/** Splits a reservation in two, then takes payment for the selected tickets. */
 export function PartForm({ view, chosen, busy, onLeave }: ActFormProps) {
   const { order } = view
   const { orderId, currency } = order
   const later = keptLines(order).filter(line => !chosen.includes(line))
   const laterMinor = withoutLines(order, chosen).totalMinor
-  // The deposit stays in this order. It waits with the later tickets, unless it is more than they cost.
+  // The deposit stays in this order. It is kept for the tickets collected later, unless it exceeds their cost.
   const isDepositUsedNow = depositedMinor(order) > laterMinor
   const nowMinor = order.totalMinor - laterMinor - (isDepositUsedNow ? depositedMinor(order) : 0)
   const whyNot = isPartOfSeasonTicket({ view, chosen })

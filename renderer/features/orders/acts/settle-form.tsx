@@ -14,7 +14,7 @@ import { leaveWhenDone, steps } from './steps'
 const outcomes = ['charged', 'not-charged', 'refund-due'] as const
 type PaymentOutcomeChoice = (typeof outcomes)[number]
 
-/** Records the outcome of a card payment whose device did not answer, and who vouches for it. */
+/** Records the outcome of a card payment for which the card terminal did not respond, and who confirmed it. */
 export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const role = useUser()?.role
@@ -22,7 +22,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const [by, setBy] = useState<'device' | 'supervisor'>('device')
   const [reference, setReference] = useState('')
   const [reason, setReason] = useState('')
-  // Unless the order is `paying`, the card has bought nothing, so any charge must be refunded.
+  // Unless the order is `paying`, the card payment bought nothing, so any charge must be refunded.
   const isAsked = order.status !== 'paying'
   const card = openCard(order)
   const cashMinor = amountOf(order.payments.filter(payment => payment.method === 'cash' && payment.status === 'pending'))

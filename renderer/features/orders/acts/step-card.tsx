@@ -13,7 +13,7 @@ import { Overdrawn } from './overdrawn'
 import { orderAfter, type StepState } from './step-store'
 import { steps } from './steps'
 
-/** The state of the requested step: under way, done, refused, or being checked. */
+/** The state of the requested step: in progress, done, refused or being checked. */
 export function StepCard({ state, order: onPage }: { state: StepState; order: Order }) {
   const order = state.is === 'done' ? orderAfter(state, onPage) : onPage
   const asking = useAsking(state.is === 'sending' ? state.step.operationId : undefined)

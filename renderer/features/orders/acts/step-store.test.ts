@@ -34,7 +34,7 @@ function page(settled: Awaited<ReturnType<Settle>>[] = [], memory = new Map<stri
 const order = anOrder()
 const lost = () => Promise.reject(new Disconnected(true))
 
-it('tells of a step from its answer, until the page’s own order has the step', () => {
+it('uses the order from a step’s response until the page’s own copy includes the step', () => {
   const step = { ...what, operationId: 'op-9' }
   const answer = { ...order, operations: ['op-9'] }
   const done = { is: 'done', step, order: answer, checked: false } as const
@@ -44,13 +44,13 @@ it('tells of a step from its answer, until the page’s own order has the step',
 })
 
 describe('a step on an order', () => {
-  it('is done when its answer comes', async () => {
+  it('is done when its response arrives', async () => {
     const { run, store } = page()
     await run(what, async () => order)
     expect(store.getState()).toMatchObject({ is: 'done', order, checked: false })
   })
 
-  it('asks for no shift on a screen that the cashier has gone to meanwhile', async () => {
+  it('does not prompt for a shift after the cashier has moved to another screen', async () => {
     const { run, screen } = page()
     await run(what, async () => {
       screen.address = '/counter'
@@ -59,7 +59,7 @@ describe('a step on an order', () => {
     expect(useDrawerQuestion.getState().question).toBeUndefined()
   })
 
-  it('keeps its id through every try, and another thing has another one', async () => {
+  it('keeps its id across retries, while a different action gets a new id', async () => {
     const { run } = page()
     const ids: string[] = []
     const refuse = async ({ operationId }: { operationId: string }) => {
@@ -73,7 +73,7 @@ describe('a step on an order', () => {
     expect(ids[2]).not.toBe(ids[0])
   })
 
-  it('whose answer is lost ends in what the terminal knows for certain', async () => {
+  it('resolves to the outcome confirmed by the terminal if the response is lost', async () => {
     const done = page([{ outcome: 'done', order }])
     await done.run(what, lost)
     expect(done.store.getState()).toMatchObject({ is: 'done', checked: true })
@@ -82,7 +82,7 @@ describe('a step on an order', () => {
     expect(not.store.getState()).toMatchObject({ is: 'not-done' })
   })
 
-  it('says what somebody has to mend before there can be an answer', async () => {
+  it('reports the problem that must be fixed before the outcome can be determined', async () => {
     const whys: unknown[] = []
     const { run, store, settleStep, outcomes } = page([{ outcome: 'not-done' }])
     settleStep.mockRejectedValueOnce(new Refusal('UNREADABLE', { key: 'order:1' }))
@@ -94,7 +94,7 @@ describe('a step on an order', () => {
     expect(store.getState()).toMatchObject({ is: 'not-done' })
   })
 
-  it('is asked about once, however often its page is opened', async () => {
+  it('is checked only once, however often its page is opened', async () => {
     const memory = new Map<string, string>()
     void page([], memory).run(what, () => new Promise(() => {}))
     const { resume, settleStep } = page([{ outcome: 'done', order }], memory)
@@ -102,14 +102,14 @@ describe('a step on an order', () => {
     expect(settleStep).toHaveBeenCalledTimes(1)
   })
 
-  it('is one step however often its button is pressed', async () => {
+  it('runs only once, however often its button is pressed', async () => {
     const { run } = page()
     const send = vi.fn(async () => order)
     await Promise.all([run(what, send), run(what, send), run(what, send)])
     expect(send).toHaveBeenCalledTimes(1)
   })
 
-  it('is asked about after a reload of the page', async () => {
+  it('is checked after a page reload', async () => {
     const memory = new Map<string, string>()
     const before = page([], memory)
     void before.run(what, () => new Promise(() => {}))

@@ -16,7 +16,7 @@ export interface CompletedOrderStep {
   changeMinor?: number | undefined
 }
 
-/** The state of the page's step. While it is `sending` the outcome is unknown; `refused` and `not-done` are certain. */
+/** The state of the page's step. While it is `sending`, the outcome is unknown; `refused` and `not-done` are final. */
 export type StepState =
   | { is: 'none' }
   | { is: 'sending'; step: CompletedOrderStep }
@@ -24,7 +24,7 @@ export type StepState =
   | { is: 'done'; step: CompletedOrderStep; order: Order; checked: boolean }
   | { is: 'not-done'; step: CompletedOrderStep }
 
-/** The order with a step that is done. The page's own may still lack the step, or have later news of a card. */
+/** The order including a completed step. The page's copy may not have the step yet, or may have a newer card payment status. */
 export const orderAfter = ({ step, order }: Extract<StepState, { is: 'done' }>, onPage: Order): Order =>
   onPage.operations.includes(step.operationId) ? onPage : order
 
@@ -32,19 +32,19 @@ export interface StepsOptions {
   /** Keeps a pending step across a page reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
   outcomes: Outcomes
-  /** The address of the screen that is open now. */
+  /** The URL of the current screen. */
   address(): string
 }
 
 const storageName = 'ticketcd.order-step'
 
 /**
- * Carries out steps on orders, one at a time. If an answer is lost, it calls `orders.settleStep` until the outcome is
- * certain, even across a reload. It reports a step as not done only when the step can no longer happen.
+ * Runs steps on orders, one at a time. If a response is lost, it polls `orders.settleStep` until the outcome is known,
+ * even across a reload. A step is reported as not done only when it can no longer take effect.
  */
 export function createSteps({ storage, outcomes, address }: StepsOptions) {
   const store = create<StepState>(() => pendingIn(storage))
-  /** The id is generated when an act begins, and reused for every retry until the act ends. */
+  /** The id is generated when an action starts, and reused for every retry until the action ends. */
   let drawn: { what: string; operationId: string } | undefined
 
   const end = (state: StepState) => {
@@ -62,8 +62,9 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
   const steps = {
     store,
     /**
-     * A step whose cash lacks a shift asks for one and is then sent again, unless the cashier has left its screen.
-     * @param what the order and the act, unchanged on a retry. If `next` is a function, it is called after the answer
+     * If a cash step has no open shift, this prompts for one and retries, unless the cashier has left the screen.
+     * @param what the order and the action, unchanged on a retry. If `next` is a function, it is called after the
+     * response
      * @param send calls the terminal with the step's id
      */
     async run(
@@ -97,7 +98,7 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
       ended(isAnswered && typeof next === 'function' ? { ...step, next: next() } : step, certain)
       if (lacksShift(certain) && address() === sentFrom && (await askForShift())) await steps.run(what, send)
     },
-    /** Takes up a check that a reload of the page interrupted. */
+    /** Resumes a check that was interrupted by a page reload. */
     async resume() {
       const state = store.getState()
       if (state.is === 'sending' && !outcomes.isFollowed(state.step.operationId))

@@ -10,20 +10,20 @@ import { useOpenedScans } from '../../../ui/scanner/opened'
 import { ordersText } from '../../../ui/text/later'
 import { createSteps } from './step-store'
 
-/** The steps of this page. */
+/** The step runner for this page. */
 export const steps = createSteps({ outcomes, storage: sessionStorage, address: () => location.hash })
 
-// What one cashier was told to hand out is not for the next.
+// Do not show one cashier's payout instruction to the next cashier.
 useSession.subscribe((now, before) => {
   const isOther =
     now.status === 'signed-in' && before.status === 'signed-in' && now.user.username !== before.user.username
   if (isOther) steps.clear()
 })
 
-// Nor is it for whoever shows the next ticket, even one of the same order.
+// Also clear it when the next ticket is scanned, even for the same order.
 useOpenedScans.subscribe(() => steps.store.getState().is === 'done' && steps.clear())
 
-// Nor is it said again on the order's page, after the counter's notice of a restart has said it.
+// Do not repeat it on the order's page if the counter's restart notice has already shown it.
 useBaskets.subscribe((now, before) => {
   const last = steps.store.getState()
   if (last.is !== 'done' || location.hash.includes(last.step.orderId)) return
@@ -31,7 +31,7 @@ useBaskets.subscribe((now, before) => {
     steps.clear()
 })
 
-/** What a changed reservation costs, and what its deposit leaves to pay. */
+/** Describes a changed reservation's new total and the balance left after its deposit. */
 export const costsNow = (order: Order, totalMinor: number): string =>
   ordersText.change.did(totalMinor, Math.max(0, totalMinor - depositedMinor(order)), order.currency)
 
@@ -45,12 +45,12 @@ export function takeOverChange(order: Order): void {
   steps.store.setState({ is: 'done', step, order, checked: done.checked }, true)
 }
 
-/** A form stays open for another try, unless its step was done. */
+/** Closes the form if its step succeeded. Otherwise the form stays open for a retry. */
 export const leaveWhenDone = (onLeave: () => void) => () => {
   if (steps.store.getState().is === 'done') onLeave()
 }
 
-/** Hands an order that waits for a card to the counter, which has the device and handles each of its answers. */
+/** Passes an order awaiting a card payment to the counter, which controls the card terminal and handles its responses. */
 export function askCard(): void {
   const step = steps.store.getState()
   if (step.is !== 'done' || step.order.status !== 'paying') return

@@ -18,7 +18,7 @@ import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
-/** Two customers change seats: a ticket of this order, and one of the same kind that another order has. */
+/** Swaps seats between two customers: a ticket in this order and a ticket of the same kind in another order. */
 export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId } = order
   const supervisor = useSupervisor('swap')
@@ -108,7 +108,7 @@ export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFo
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\d+/gu) ?? []
 
-/** Whether a search such as `E 13` names this ticket's seat. */
+/** Whether a search such as `E 13` matches this ticket's seat. */
 const isNamedBy = (searched: string, { placeLabel }: TicketLine) =>
   wordsOf(searched).every(word => wordsOf(named(placeLabel)).includes(word))
 
@@ -141,7 +141,7 @@ function FindOther(props: {
     onFound(undefined, '')
     const { rows } = await terminal.orders.find({ of: { by: 'text', text: wanted } })
     const all = rows.filter(({ orderId }) => orderId !== mineId)
-    // A seat or a name has orders in many performances.
+    // A seat or a name can match orders for many performances, so prefer those for this one.
     const ofEvent = all.filter(({ events }) => events.some(event => event.eventId === eventId))
     const others = ofEvent.length > 0 ? ofEvent : all
     const [row] = others
@@ -154,7 +154,7 @@ function FindOther(props: {
     field.current?.form?.querySelector<HTMLElement>('input[type=password]')?.focus()
   })
   const onKeyDown = (event: KeyboardEvent) => {
-    // Once the order is found, Enter submits the form again.
+    // Once the order has been found, Enter submits the form as usual.
     if (event.key !== 'Enter' || text.trim() === foundFor) return
     event.preventDefault()
     event.stopPropagation()

@@ -15,16 +15,16 @@ interface TakeMoneyProps {
   totalMinor: number
   busy: boolean
   isOff?: boolean
-  /** What is left to do after that. */
+  /** Instructions for the cashier after the payment. */
   next?: string | undefined
-  /** What the page says once the money is taken. */
+  /** The message shown once the payment has been taken. */
   did(methods: OrderTender['method'][]): string
   send(step: { orderId: string; operationId: string; payments: OrderTender[] }): Promise<Order>
   onLeave(): void
   children: ReactNode
 }
 
-/** The frame of an act that takes money, around the counter's payment panel. The counter asks the card terminal. */
+/** Wraps the counter's payment panel for an action that takes a payment. The counter talks to the card terminal. */
 export function TakeMoney({
   order,
   act,

@@ -16,7 +16,7 @@ const minuteMs = 60_000
 const whats = ['found-change', 'mistyped', 'other-note', 'other'] as const
 type What = (typeof whats)[number]
 
-/** Corrects a mistyped amount of cash handed over, and shows the right change in large figures. */
+/** Corrects a mistyped amount of cash tendered, and shows the correct change in large figures. */
 export function TenderedForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const payments = inTime(tenderedOf(order), limits, useNow(minuteMs))

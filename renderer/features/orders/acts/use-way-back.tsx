@@ -14,11 +14,12 @@ type RefundMethodChoice = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'tra
 const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'transfer']
 
 /**
- * A form's choice of how money goes back. `way` and `to` are undefined while several parts go back as they `came`.
- * @param wantsOtherWay it begins with cash, or with no way if the money came in cash
- * @param mustChoose it begins with no way, because nobody here knows how the money came
- * @param isDonation the money is a donation already
- * @param isWithAgency an agency has the money, and may refund it
+ * Manages a form's choice of refund method. `way` and `to` are undefined when several parts are refunded to their
+ * original methods (`came`).
+ * @param wantsOtherWay default to cash, or to no method if the payment was in cash
+ * @param mustChoose start with no method, because the original payment method is unknown
+ * @param isDonation the money is already a donation
+ * @param isWithAgency an agency holds the money and may refund it
  */
 export function useWayBack(
   came: ReturnType<typeof waysBack>,
@@ -28,11 +29,11 @@ export function useWayBack(
   const [isUnchosen, setUnchosen] = useState(
     mustChoose || (wantsOtherWay && came.every(({ to }) => to.method === 'cash')),
   )
-  /** The way that the cashier has chosen instead of those by which the money came. */
+  /** The refund method that the cashier has chosen instead of the original ones. */
   const [other, setOther] = useState<{ way: RefundMethodChoice; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
-  /** Arrow keys may only pass a way, so they leave the focus among the ways. */
+  /** The arrow keys may just be passing over a method, so they leave the focus in the list of methods. */
   const [isPicked, setPicked] = useState(false)
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
   const ways: readonly RefundMethodChoice[] = [

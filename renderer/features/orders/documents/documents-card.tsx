@@ -32,7 +32,7 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
     desk => desk.known && hasReceiptPrinter({ ...desk.printer, printer: desk.printer.settings }),
   )
   const failed = [open, print].find(({ state }) => state.status === 'failed')
-  // A moved guest's new ticket comes from printing it again, which ends the old one.
+  // Exclude moved seats. Their new tickets must come from a reprint, which invalidates the old ones.
   const places = chosen
     .filter(line => !seatOnPaper(order, line))
     .map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))

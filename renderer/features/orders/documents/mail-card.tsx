@@ -23,13 +23,13 @@ import { useChecked } from '../../../ui/use-form'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { keysBesideActs } from '../rules/acts'
 
-/** The same wish within this time is a double press, and sends nothing more. */
+/** A repeated request within this time is treated as a double press and ignored. */
 const doublePressMs = 3_000
 
-/** The order's own documents have no name here. */
+/** Emails with the order's own documents have no label here. */
 const kindNames: Partial<Record<string, string>> = text.outbox.kinds
 
-/** Says at the top of an order that its last email has not arrived, or may not have. */
+/** Warns at the top of an order that its last email was not, or may not have been, delivered. */
 export function MailCallout({ mail }: { mail: MailList | undefined }) {
   const [last] = mail?.messages ?? []
   if (!last || last.isSettled || (last.state !== 'bounced' && last.state !== 'uncertain')) return null
@@ -40,7 +40,7 @@ export function MailCallout({ mail }: { mail: MailList | undefined }) {
   )
 }
 
-/** An order's emails, and the key that sends its documents. */
+/** An order's emails, and the shortcut for sending its documents. */
 export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
   const { orderId } = order
   const { messages, hasServer } = mail
@@ -64,7 +64,7 @@ export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
   const send = () => {
     if (performance.now() - pressedAt.current < doublePressMs) return
     sendButton.current?.scrollIntoView({ block: 'center' })
-    // The next keys may be an address, whose letters must not start a refund.
+    // Queue the next keys: they may be an email address, whose letters must not trigger a refund.
     keysWaitFor(sending.run())
   }
   usePageKeys({ [keysBesideActs.mail]: canSend && send })

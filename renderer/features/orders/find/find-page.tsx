@@ -14,7 +14,7 @@ import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
 import { useLostHint } from './use-lost-hint'
 
-/** The order search and its results; without a search text, the latest orders. */
+/** The order search and its results. Shows the latest orders when the search is empty. */
 export function FindPage() {
   const { rows, missing = [], isIncomplete, next, shownFor, busy, failure, recent, text } = useFinding()
   const list = useRef<ListHandle>(null)
@@ -98,7 +98,7 @@ function NotSold() {
   )
 }
 
-/** A text this long without spaces is a scanned ticket code, so it has no typo. */
+/** Text this long without spaces is a scanned ticket code, so it cannot contain a typo. */
 const scannedLength = 60
 
 function Nothing({ text }: { text: string }) {

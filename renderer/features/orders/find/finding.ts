@@ -8,16 +8,16 @@ type Recent = (FindOrders['of'] & { by: 'recent' })['at']
 /** The search and its results so far. They are kept while an order is open, and cleared on leaving the screen. */
 export interface OrderSearchState {
   text: string
-  /** Without a text: the last orders of this till, or of all. */
+  /** Whether an empty search shows the latest orders from this till or from all tills. */
   recent: Recent
-  /** The user has chosen `recent`. Until then, a till that has sold nothing shows the orders of all. */
+  /** The user has set `recent` explicitly. Until then, a till with no sales shows the orders from all tills. */
   isChosen: boolean
   rows: readonly OrderRow[]
   notSold: readonly SeatNotSold[]
   missing: FoundOrders['missing']
   isIncomplete: FoundOrders['isIncomplete']
   next: string | undefined
-  /** The search that `rows` belongs to; undefined before the first answer. */
+  /** The search that `rows` belongs to. Undefined before the first response. */
   shownFor: string | undefined
   busy: boolean
   failure: unknown
@@ -55,7 +55,7 @@ async function found(state: OrderSearchState) {
   return own.rows.length > 0 ? own : from('all')
 }
 
-/** Runs the current search again. An answer that arrives after a newer search began is dropped. */
+/** Reruns the current search. A response that arrives after a newer search has started is discarded. */
 async function ask(waitMs: number): Promise<void> {
   asking.abort()
   asking = new AbortController()
@@ -82,7 +82,7 @@ async function ask(waitMs: number): Promise<void> {
   }
 }
 
-/** Looks for `text`; an empty one shows the last orders. */
+/** Searches for `text`. Empty text shows the latest orders. */
 export function search(text: string): void {
   useFinding.setState({ text })
   void ask(pauseMs)
@@ -108,12 +108,12 @@ export function forgetSearch(): void {
   })
 }
 
-/** Reloads the list: another till may have sold meanwhile. */
+/** Reloads the list to pick up sales from other tills. */
 export function refresh(): Promise<void> {
   return ask(0)
 }
 
-/** Waits for the results of the current text, since Enter may come before the answer. */
+/** Waits for the results for the current text, since Enter may be pressed before they arrive. */
 export async function settled(): Promise<OrderSearchState> {
   if (useFinding.getState().busy) await ask(0)
   return useFinding.getState()

@@ -8,7 +8,7 @@ import { givenUpWords } from '../../../ui/text/given-up'
 import { leftOpenText, ordersText, missingText as text } from '../../../ui/text/later'
 import { lostPlaces, tillName } from '../../../ui/text/lost-sales'
 
-/** Says that an order was made, although the cluster lacks it. */
+/** Explains that an order was placed but is missing from the cluster. */
 export function MissingOrder({ orderId }: { orderId: string }) {
   const sale = useMissing(({ sales }) => sales.find(sale => sale.orderId === orderId))
   const isGivenUp = useGivenUp(orderId).length > 0
@@ -30,7 +30,7 @@ export function MissingOrder({ orderId }: { orderId: string }) {
 export const useGivenUp = (orderId: string) =>
   useMissing().givenUp?.filter(sale => sale.orderId === orderId) ?? []
 
-/** Says what an admin gave up of an order. Its money may still be owed. */
+/** Lists an order's lost sales and steps that an admin chose not to recover. Money may still be owed for them. */
 export function GivenUp({ orderId }: { orderId: string }) {
   return useGivenUp(orderId).map(sale => {
     const { facts, advice } = givenUpWords(sale, timeZoneNow())
@@ -47,7 +47,7 @@ export function GivenUp({ orderId }: { orderId: string }) {
   })
 }
 
-/** Names the steps that an order lacks, so that nobody believes its state. */
+/** Lists the steps missing from an order, as a warning that its state is unreliable. */
 export function MissingSteps({ orderId }: { orderId: string }) {
   const steps = useMissing().sales.filter(sale => sale.orderId === orderId)
   const timeZone = useTimeZone()
@@ -69,7 +69,7 @@ export function MissingSteps({ orderId }: { orderId: string }) {
   )
 }
 
-/** Warns that a till which has not reported may have taken or refunded this order's money. */
+/** Warns that a till which has not reported yet may have taken a payment or made a refund on this order. */
 export function MayLackSteps({ order }: { order: Order }) {
   const { tills, toReenter = [], restoredAt } = useMissing()
   if (!restoredAt || order.startedAt > restoredAt) return null

@@ -20,12 +20,12 @@ import { showMore, useFinding } from './finding'
 const minuteMs = 60_000
 const { columns } = ordersText
 
-/** What the search field may ask of the list below it. */
+/** The list methods available to the search field. */
 export interface ListHandle {
   focusFirst(): void
 }
 
-/** The orders that were found, one per row; the arrow keys move, Enter opens. */
+/** The search results, one order per row. The arrow keys move between rows and Enter opens an order. */
 export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<ListHandle> }) {
   const next = useFinding(state => state.next)
   const busy = useFinding(state => state.busy)
@@ -183,7 +183,7 @@ function Row({ row }: { row: OrderRow }) {
   )
 }
 
-/** Seats by their names; standing places, which have none, by their area and how many. */
+/** Lists seats by name, and standing places by area and quantity. */
 function placesInShort({ areaName, otherAreas, places, tickets }: OrderRow['events'][number]): string {
   if (otherAreas) return ordersText.standing([areaName, ...otherAreas].map(named).join(', '), tickets)
   return places.every(place => place === areaName)

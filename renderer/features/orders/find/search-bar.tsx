@@ -29,14 +29,14 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
     if (autoFocus) input.current?.focus()
   }, [autoFocus])
 
-  /** Opens the order if exactly one matches; otherwise the list shows the result, with its first order in focus. */
+  /** Opens the order if exactly one matches. Otherwise shows the results with the first order focused. */
   async function open() {
     if (text.trim() === '') return refresh()
     const { rows, next, shownFor = '' } = await settled()
     const [row, another] = rows
     if (row && !another && !next) return navigate(foundOrderPath(row, shownFor))
     navigate('/orders')
-    // The list is drawn by the next frame.
+    // Wait one frame for the list to render.
     await new Promise(requestAnimationFrame)
     onDown?.()
   }
@@ -61,7 +61,7 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
         onKeyDown={event => {
           if (event.key === 'Enter' && !event.nativeEvent.isComposing) keysWaitFor(open().then(() => true))
           else if (event.key === 'ArrowDown') onDown?.()
-          // The key that leads here begins no search.
+          // The shortcut that focuses this field must not start a search.
           else if (event.key === '/' && text === '') search('')
           else if (event.key === 'Escape' && text !== '') search('')
           else return

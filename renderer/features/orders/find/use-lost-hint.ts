@@ -4,7 +4,7 @@ import { leftOpenText } from '../../../ui/text/later'
 
 const giftCodeLike = /^\w{4}(-\w{4}){2}$/
 
-/** What to say of a number, a gift card or a scanned ticket that is not found, if a restore may have lost its order. */
+/** The hint for an order number, gift card or scanned ticket that was not found, if its order may have been lost in a restore. */
 export function useLostHint(text: string, isScanned = false): string | undefined {
   const namesNoTill = isScanned || giftCodeLike.test(text)
   const absent = useAbsentTills().filter(

@@ -12,14 +12,14 @@ import { laterText, ordersText } from '../../../ui/text/later'
 
 const text = laterText.cancellingText.window
 
-/** Says which of the order's performances were cancelled or postponed, and what has become of their money. */
+/** Shows which of the order's performances were cancelled or postponed, and the status of their refunds. */
 export function CalledOffCallouts({ view: { order, losses, postponed } }: { view: OrderView }) {
   const timeZone = useTimeZone()
   const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
   const isDoubleSale = unplaced(order).length > 0
   const wasGivenUp = (lostIn: string) =>
     order.refunds.some(refund => refund.operationId === lostIn && refund.postponedEventId)
-  // A cancellation goes order by order, and may not have reached this one.
+  // A cancellation is processed order by order, and may not have reached this order yet.
   const ahead = useEvents(({ byId }) =>
     keptLines(order).find(line => byId.get(line.eventId)?.status === 'cancelled'),
   )

@@ -7,7 +7,7 @@ import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { ordersText } from '../../../ui/text/later'
 
-/** Says that somebody else, or another till, changed the order while it was open. The page already shows the new state. */
+/** Shows that another user or till changed the order while it was open. The page already displays the new state. */
 export function ChangedElsewhere({ view: { order, people } }: { view: OrderView }) {
   const known = useRef(order.steps?.length ?? 0)
   const [news, setNews] = useState<OrderStep>()

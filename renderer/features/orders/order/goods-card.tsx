@@ -8,11 +8,14 @@ import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
 import { ordersText } from '../../../ui/text/later'
 
-/** The order's articles and gift cards. Those that it still has can be ticked for a refund, by their position. */
+/**
+ * The order's merchandise and gift cards. Items still in the order can be ticked for a refund, and are identified by
+ * position.
+ */
 export function GoodsCard(props: {
   order: Order
   chosen: readonly number[]
-  /** Absent where there is nothing to choose from. */
+  /** Undefined if there is nothing to select. */
   onChosen: ((chosen: number[]) => void) | undefined
 }) {
   const { order, chosen, onChosen } = props

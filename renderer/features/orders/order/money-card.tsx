@@ -123,7 +123,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
 
 function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
   const { currency, blank: manualTicket, status: orderStatus } = order
-  // The void of a blank only corrects its typing.
+  // Voiding a manual ticket only corrects the data entry; no money is refunded.
   const done =
     manualTicket !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
@@ -147,7 +147,7 @@ function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
   )
 }
 
-/** @param isDayOnly a file may have had no time */
+/** @param isDayOnly show only the date, since an imported file may have had no time */
 function Details({
   at,
   isDayOnly,

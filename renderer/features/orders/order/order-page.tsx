@@ -38,7 +38,7 @@ import { UsedCallout } from './used-callout'
 
 const minuteMs = 60_000
 
-/** One order: what was bought, the money, what happened, and what can be done now. `code` is a scanned ticket's. */
+/** The page for one order: its items, payments, history and available actions. `code` is the code of a scanned ticket. */
 export function OrderPage({ orderId, code }: { orderId: string; code: string | undefined }) {
   const isLocked = useIsLocked('order', orderId)
   const isGivenUp = useGivenUp(orderId).length > 0
@@ -77,7 +77,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const scans = useOpenedScans()
   const choice = useChoice(view, code)
   return (
-    // On a wide screen seat and price stay near each other.
+    // Limit the width so that seat and price stay close together on a wide screen.
     <div className="grid min-h-0 grow grid-cols-[minmax(0,--spacing(180))_--spacing(100)] justify-center narrow:grid-cols-[minmax(0,1fr)_--spacing(90)]">
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto p-4">
         <OrderHead view={view} />

@@ -4,7 +4,7 @@ import { Callout } from '../../../ui/banner'
 import { performanceName } from '../../../ui/dates'
 import { ordersText } from '../../../ui/text/later'
 
-/** Tells a cashier, before she refunds or exchanges a ticket, that its performance is over. */
+/** Warns the cashier, before a refund or exchange, that a ticket's performance is over. */
 export function OverCallout({ over = [] }: Pick<OrderView, 'over'>) {
   const timeZone = useTimeZone()
   const [first] = over

@@ -11,8 +11,8 @@ import { scannedIn } from '../rules/scanned-in'
 const text = ordersText.paper
 
 /**
- * Says what a scanned ticket is worth, unless it is simply valid. Without a scan, it says that the guest's tickets show
- * seats from before a move.
+ * Shows a scanned ticket's status, unless it is simply valid. Without a scan, it warns if the customer's tickets still
+ * show their seats from before a move.
  */
 export function PaperCallout({
   view: { order, losses },
@@ -21,18 +21,18 @@ export function PaperCallout({
   view: OrderView
   code: string | undefined
 }) {
-  // A ticket that a cancellation took still stands for its money.
+  // A ticket for a cancelled performance still entitles its holder to a refund.
   const cancelled = (losses ?? [])
     .filter(({ isCancelled }) => isCancelled)
     .flatMap(({ eventId, lostIn }) => linesLost(order, eventId, lostIn))
   const standing = [...keptLines(order), ...cancelled]
   const ticket = scannedIn(order, code, standing)
   const paper = ticket && scannedPaper(order, ticket, standing)
-  // A ticket that ends while its order is open was good when it was shown, and needs no alarm.
+  // A ticket invalidated while its order is open was valid when it was scanned, so it needs no warning.
   const [whenScanned] = useState(paper?.is)
   const hasEnded = (is: typeof whenScanned) => is === 'given-up' || is === 'replaced'
   if (hasEnded(paper?.is) && !hasEnded(whenScanned)) return null
-  // The callout of the cancellation says why this ticket has ended.
+  // The cancellation callout already explains why this ticket is no longer valid.
   if (paper?.is === 'valid' && cancelled.includes(paper.line)) return null
   if (paper?.is === 'given-up') return <Callout tone="danger" title={text.givenUp} />
   if (paper?.is === 'replaced')

@@ -6,7 +6,7 @@ import { ordersText } from '../../../ui/text/later'
 import { ticketKey } from '../rules/ticket-key'
 import type { TicketSelection } from './use-choice'
 
-/** Where an order has more than one person's tickets: a button for each season ticket, which ticks all its dates. */
+/** For an order with several people's tickets, shows a button per season ticket that ticks all its dates. */
 export function SeasonChoices({ kept, choice }: { kept: readonly TicketLine[]; choice: TicketSelection }) {
   const tickets = seasonTicketsIn(kept).filter(dates => dates.length < kept.length)
   if (tickets.length === 0) return null
@@ -14,7 +14,7 @@ export function SeasonChoices({ kept, choice }: { kept: readonly TicketLine[]; c
     const others = choice.tickets.filter(line => !dates.includes(line))
     const isChosen = dates.every(line => choice.tickets.includes(line))
     choice.setTickets(new Set([...others, ...(isChosen ? [] : dates)].map(ticketKey)))
-    // The next Enter is for the act.
+    // The next Enter should go to the action.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   }
   return (

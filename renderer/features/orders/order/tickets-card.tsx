@@ -27,7 +27,7 @@ interface OrderTicketRow {
   gone?: keyof typeof ordersText.gone
 }
 
-/** The order's tickets, by event. Those that it still has can be ticked for an act. */
+/** The order's tickets, grouped by event. Tickets still in the order can be ticked for an action. */
 export function TicketsCard({ order, choice }: { order: Order; choice: TicketSelection }) {
   const chosen = new Set(choice.tickets.map(ticketKey))
   const timeZone = useTimeZone()
@@ -116,12 +116,12 @@ function TicketRow({
 }: {
   line: TicketLine
   gone: OrderTicketRow['gone']
-  /** The seat on the guest's ticket, if a move has changed it. */
+  /** The seat printed on the customer's ticket, if a move has since changed it. */
   onPaper: NamedPlace | undefined
   currency: string
   hasBoxes: boolean
   isScanned: boolean
-  /** The guest chose this place, so it stands in for no other. */
+  /** The customer chose this place in an exchange, so it is not labelled as a substitute for another. */
   isOfExchange: boolean
   /** The key that ticks it. */
   digit?: number
@@ -144,7 +144,7 @@ function TicketRow({
       <Row
         className={classes(
           'grid h-11 items-center gap-x-3 px-4',
-          // Reserve a column for check boxes only if there are any; otherwise prices align with the sums below.
+          // Reserve a column for checkboxes only if there are any; otherwise prices align with the totals below.
           hasBoxes
             ? 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)_--spacing(11)]'
             : 'grid-cols-[minmax(0,1fr)_auto_--spacing(22)_--spacing(21)]',
@@ -191,7 +191,7 @@ function TicketRow({
   )
 }
 
-/** The tickets that the order still has, then the others with what happened to them. */
+/** The tickets still in the order, followed by the removed ones and what happened to each. */
 function ticketsOf(order: Order): OrderTicketRow[] {
   const kept = inListOrder(keptLines(order))
   const wasLetGo = order.status === 'released'

@@ -15,11 +15,11 @@ import { placeWords } from '../rules/place-words'
 import { type TimelineItem, timelineOf } from '../rules/timeline'
 
 const minuteMs = 60_000
-/** Of a group, the tickets' card has the other seats. */
+/** The maximum number of moved seats to name. For larger groups, the rest are on the tickets card. */
 const movesNamed = 8
 const { detail } = ordersText
 
-/** Everything that happened to the order, the last thing first: what, when, by whom and where. */
+/** The order's history, newest first: what happened, when, by whom and where. */
 export function Timeline({ view }: { view: OrderView }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
@@ -31,7 +31,7 @@ export function Timeline({ view }: { view: OrderView }) {
         {happenings.map((happening, n) => {
           const isNewDay =
             n === 0 || dayKey(happening.at, timeZone) !== dayKey(happenings[n - 1]?.at ?? now, timeZone)
-          // Most files have only the day of a sale.
+          // Most imported files have only the date of a sale, not the time.
           const isTimed = !view.order.elsewhere || happening.id !== view.order.orderId
           return (
             <li
@@ -73,7 +73,7 @@ function titleOf({ id, what, refunds, paidBack = [] }: TimelineItem, { rebooked 
   return isDonated ? ordersText.leftAsDonation : (ordersText.what[what] ?? ordersText.otherStep)
 }
 
-/** A till that recovers or releases an order by itself acts under its own id. */
+/** When a till recovers or releases an order automatically, it acts under its own id. */
 function whoOf({ what, who, terminalId }: TimelineItem): string {
   if (who === terminalId) return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
   return terminalId && terminalId !== tillElsewhere ? ordersText.by(who, terminalId) : who
@@ -103,7 +103,7 @@ function detailsOf(
   const changed = detailOf(record, 'reservation-changed')
   const any = detailOf(record, ...orderActionNames) ?? { alone: undefined }
   const word = 'lastWord' in any ? any.lastWord : undefined
-  // Only a cancelled or postponed event makes a refund that names one. Its stored reason is English.
+  // A refund refers to an event only if that event was cancelled or postponed. Its stored reason is always in English.
   const isCalledOff = detailOf(record, 'refund')?.eventId !== undefined
   const givenUp = refunds[0]?.lines.length === 0 ? detail.hadNoPlace : detail.eventPostponed
   const calledOff = refunds[0]?.postponedEventId ? givenUp : detail.eventCancelled
@@ -138,7 +138,7 @@ function detailsOf(
     fromMinor !== undefined && toMinor !== undefined && detail.tendered(fromMinor, toMinor, currency),
     until && detail.until(when(until)),
     differenceMinor !== undefined && detail.difference(differenceMinor, currency),
-    // The record of a swap names the second order, also on that order's own page.
+    // A swap's record always names the second order, even when shown on that order's own page.
     number !== order.number && number && detail.with(number),
     'insteadOf' in any && any.insteadOf ? detail.afterDeclined : word?.by && detail.word[word.by],
     any.alone && detail.alone(any.alone),

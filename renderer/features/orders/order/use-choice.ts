@@ -7,14 +7,14 @@ import { steps } from '../acts/steps'
 import { isPartyCode, isReplaced, scannedKey } from '../rules/scanned-in'
 import { ticketKey } from '../rules/ticket-key'
 
-/** The tickets and goods that the next act is for. The ticket whose `code` was scanned is marked, but not chosen. */
+/** The tickets and goods selected for the next action. The ticket whose `code` was scanned is highlighted but not selected. */
 export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, code: string | undefined) {
   const kept = inListOrder(keptLines(order))
   const goods = keptGoods(order).map(line => order.goods?.indexOf(line) ?? 0)
   const scanned = scannedKey({ order, used }, code)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
   const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
-  // Ticks end with their step, so that the next step takes only what is chosen for it.
+  // Clear the ticks after each step, so that they do not carry over to the next.
   useEffect(
     () =>
       steps.store.subscribe(({ is }) => {
@@ -24,11 +24,11 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
       }),
     [],
   )
-  // A single ticket or article needs no tick.
+  // A single ticket or item is selected implicitly.
   const isSingle = kept.length + goods.length === 1
   const tickets = kept.filter(line => isSingle || ticked.has(ticketKey(line)))
   const chosenGoods = goods.filter(n => isSingle || tickedGoods.includes(n))
-  // A donation beside a purchase goes back only if it is ticked by itself.
+  // A donation made with a purchase is refunded only if it is ticked individually.
   const bought = goods.filter(n => order.goods?.[n]?.kind !== 'donation')
   const usual = kept.length + bought.length > 0 ? bought : goods
   const set = (all: boolean) => {
@@ -42,15 +42,15 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
     goods: chosenGoods,
     isSingle,
     scanned: kept.find(line => ticketKey(line) === scanned),
-    /** The scanned paper is that ticket's, and has not been replaced. */
+    /** The scanned ticket is the current printing and has not been replaced. */
     isInHand: !isReplaced(order, code),
-    /** The barcode is that of several tickets, so an act asks which it is for. */
+    /** The barcode covers several tickets, so an action must ask which ones it applies to. */
     isOfParty: kept.length > 1 && isPartyCode(order, code),
     toggle,
     setGoods: setTickedGoods,
     setTickets: setTicked,
     all: () => set(true),
-    /** A digit ticks the ticket at that place of the list, and 0 ticks everything but a donation beside it. */
+    /** A digit ticks the ticket at that position in the list. 0 ticks everything except an accompanying donation. */
     byDigit(digit: number) {
       const line = kept[digit - 1]
       if (digit === 0) set(tickets.length < kept.length || usual.some(n => !chosenGoods.includes(n)))

@@ -7,7 +7,7 @@ import { laterText } from '../../../ui/text/later'
 
 const timesAtMost = 4
 
-/** Tells a cashier, before she pays anything back, that these guests have come in. */
+/** Warns the cashier, before any refund, that these customers have already been admitted. */
 export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'order'>) {
   const timeZone = useTimeZone()
   const scannedBefore = order.elsewhere?.tickets.filter(ticket => ticket.wasScanned && !ticket.isCancelled).length ?? 0

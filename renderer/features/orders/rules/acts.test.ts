@@ -12,8 +12,8 @@ const names = (order: Order) => acts(order).flatMap(({ name }) => (name === 'not
 const whyNot = (order: Order, name: string, more?: Parameters<typeof acts>[1]) =>
   acts(order, more).find(act => act.name === name)?.whyNot
 
-describe('what can be done with an order', () => {
-  it('cannot be collected in parts when each part costs less than its deposit', () => {
+describe('the actions for an order', () => {
+  it('exclude partial collection when each part costs less than the deposit', () => {
     const reservedWith = (amountMinor: number) =>
       anOrder({
         status: 'reserved',
@@ -23,7 +23,7 @@ describe('what can be done with an order', () => {
     expect(whyNot(reservedWith(40_01), 'part')).toEqual({ why: 'only-whole' })
   })
 
-  it('is no swap of seats once all its performances are over', () => {
+  it('exclude a seat swap once all its performances are over', () => {
     const order = anOrder()
     const over = order.lines.map(({ eventId, eventName: name, eventStart: start }) => ({
       eventId,
@@ -34,21 +34,21 @@ describe('what can be done with an order', () => {
     expect([whyNot(order, 'swap'), swap?.whyNot]).toEqual([undefined, { why: 'over' }])
   })
 
-  it('is not to void another date whose money came through the earlier system', () => {
+  it('exclude voiding a rebooked order that was paid in the previous system', () => {
     const order = anOrder()
     const firstPayments = order.payments.map(payment => ({ ...payment, method: 'before' as const }))
     expect(names(order)).toContain('void')
     expect(actsOf({ order, limits, firstPayments, nowMs: soldAt }).map(action => action.name)).not.toContain('void')
   })
 
-  it('is to void a blank whose money is due after a cancellation, but no other such order', () => {
+  it('allow voiding a manual ticket with a cancellation refund due, but no other such order', () => {
     const { orderId, lines } = anOrder()
     const refunds = [aRefund({ operationId: `off.${orderId}`, status: 'due', lines })]
     expect(acts(anOrder({ blank: 101, refunds }))).toContainEqual({ name: 'void', key: 'Alt+V' })
     expect(names(anOrder({ refunds }))).not.toContain('void')
   })
 
-  it('is not to correct a payment of nothing, nor to give up a postponed reservation', () => {
+  it('exclude correcting a zero payment and returning a postponed reservation', () => {
     const payments = anOrder().payments.map(payment => ({ ...payment, amountMinor: 0 }))
     expect(names(anOrder({ payments }))).not.toContain('correct')
     const postponed = [{ eventId: 'salt', name: 'Salt', start: '2026-12-01T19:00:00Z', lines: [] }]
@@ -56,7 +56,7 @@ describe('what can be done with an order', () => {
     expect(actsOf({ order, limits, postponed, nowMs: soldAt })[0]?.name).toBe('collect')
   })
 
-  it('depends on how it stands', () => {
+  it('depend on its status', () => {
     expect(names(anOrder())).toEqual([
       ...['exchange', 'refund', 'reprint', 'void', 'tendered', 'correct', 'swap'],
     ])
@@ -90,7 +90,7 @@ describe('what can be done with an order', () => {
     expect(names(anOrder({ status: 'void' }))).toEqual([])
   })
 
-  it('is to pay back what is due, also of an order that was let go', () => {
+  it('include paying a refund that is due, even on a released order', () => {
     const [payment] = anOrder().payments
     const due = { ...payment, status: 'refund-due' } as Order['payments'][number]
     expect(names(anOrder({ status: 'released', payments: [due] }))).toEqual(['paid-back'])
@@ -98,7 +98,7 @@ describe('what can be done with an order', () => {
     expect(names(anOrder({ refunds }))).toEqual(['paid-back', 'tendered', 'correct'])
   })
 
-  it('is nothing more for tickets that all came back', () => {
+  it('offer nothing further once all tickets have been returned', () => {
     expect(names(anOrder({ refunds: [aRefund({ lines: anOrder().lines })] }))).toEqual([
       'tendered',
       'correct',
@@ -106,7 +106,7 @@ describe('what can be done with an order', () => {
   })
 })
 
-it('has a key of its own for each thing that can be done, and none that sells at the counter', () => {
+it('gives each action a unique shortcut that is not a sales shortcut at the counter', () => {
   const orders = [anOrder(), anOrder({ status: 'reserved' })]
   for (const keys of orders.map(order => acts(order).map(({ key }) => key))) {
     expect(new Set(keys).size).toBe(keys.length)
@@ -114,14 +114,14 @@ it('has a key of its own for each thing that can be done, and none that sells at
   }
 })
 
-describe('why something cannot be done', () => {
-  it('is the time, to the millisecond', () => {
+describe('the reason an action is unavailable', () => {
+  it('is the time limit, to the millisecond', () => {
     expect(whyNot(anOrder(), 'correct', { afterMs: limits.correctWithinMs + 1 })).toMatchObject({
       why: 'too-late',
     })
   })
 
-  it('is never the time for a void: after it, that takes a supervisor’s yes', () => {
+  it('is never the time limit for a void, which needs supervisor approval when late', () => {
     const order = anOrder()
     const end = Date.parse(order.settledAt ?? order.startedAt) + limits.voidWithinMs
     expect(isLate(order, limits, end)).toBe(false)
@@ -129,7 +129,7 @@ describe('why something cannot be done', () => {
     expect(whyNot(order, 'void', { afterMs: limits.voidWithinMs + 1 })).toBeUndefined()
   })
 
-  it('is that some of it came back already, for a void', () => {
+  it('is an earlier partial return, in the case of a void', () => {
     const refunds = [aRefund({ lines: anOrder().lines.slice(0, 1) })]
     expect(whyNot(anOrder({ refunds }), 'void')).toEqual({ why: 'not-plain' })
     const exchange = {

@@ -7,7 +7,7 @@ import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
 import type { Chord } from '../../../ui/chord'
 
-/** What can be done with an order after it was made. */
+/** The actions that can be performed on an existing order. */
 export type ActName =
   | 'collect'
   | 'part'
@@ -34,18 +34,18 @@ export type ActName =
   | 'release'
   | 'cancel-invoice'
 
-/** These acts choose places, so they are carried out at the counter. */
+/** These actions involve choosing places, so they are performed at the counter. */
 type AtCounter = 'exchange' | 'seats' | 'more'
-/** This needs no form: its key does it. */
+/** This action has no form; its shortcut runs it directly. */
 type AtOnce = 'gift-card'
 export type FormName = Exclude<ActName, AtCounter | AtOnce>
 
-/** Why this user cannot do an act now, although it applies to this kind of order. */
+/** Why this user cannot perform an action now, even though it applies to this kind of order. */
 export type WhyNot =
   | { why: 'too-late'; limitMs: number }
   | { why: 'not-plain' | 'exchanged' | 'due-first' | 'only-whole' | 'over' }
 
-/** The keys of the other parts of an order's page. No act can have one of them. */
+/** Shortcuts used elsewhere on the order page, which actions must not use. */
 export const keysBesideActs = { handOut: 'Alt+J', leave: 'Alt+Z', mail: 'Alt+M' } as const
 type ActKey = Exclude<Chord, (typeof keysBesideActs)[keyof typeof keysBesideActs]>
 
@@ -82,12 +82,12 @@ const keys: Record<ActName, ActKey> = {
   'cancel-invoice': 'Alt+I',
 }
 
-/** Opens the form for paying back where `Alt+B` pays at once. */
+/** Opens the refund form in cases where `Alt+B` would refund immediately. */
 export const otherWayKey: ActKey = 'Alt+K'
 
 /**
- * The acts for the order at `nowMs`, the likeliest first. Acts for other kinds of order are left out; acts that are no
- * longer possible say why. The terminal makes the final decision.
+ * The order's actions at `nowMs`, most likely first. Actions for other kinds of order are omitted, and those that are no
+ * longer possible include a reason. The terminal makes the final decision.
  */
 export function actsOf({
   order,
@@ -161,22 +161,22 @@ function namesFor(order: Order, firstPayments: Order['payments']): ActName[] {
 const changesOf = (order: Order): ActName[] => [
   ...(order.lines.length > 1 ? (['part', 'fewer'] as const) : []),
   ...(['more', 'price', 'seats'] as const),
-  // With a deposit it does not expire.
+  // A reservation with a deposit does not expire.
   ...(depositedMinor(order) > 0 ? [] : (['extend'] as const)),
   'release',
 ]
 
-/** Whether a numbered seat is among the tickets: other places are all alike, and nobody swaps them. */
+/** Whether any ticket is for a numbered seat. Other places are interchangeable, so swapping them is pointless. */
 function hasSeats(order: Order): boolean {
   return keptLines(order).some(({ placeLabel, areaName }) => placeLabel !== areaName)
 }
 
-/** The deposit stays whole, so one of the two parts must cost at least as much. */
+/** The deposit cannot be split, so one of the two parts must cost at least as much as the deposit. */
 const canBeSplit = (order: Order) =>
   keptLines(order).some(line => withoutLines(order, [line]).totalMinor >= depositedMinor(order))
 
 function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs: number): WhyNot | undefined {
-  // The customer would otherwise pay and be paid at once.
+  // Otherwise the customer would be paying and being refunded at the same time.
   if (['collect', 'deposit', 'more', 'part', 'price', 'seats'].includes(name) && dueBackMinor(order) > 0)
     return { why: 'due-first' }
   if (name === 'part' && !canBeSplit(order)) return { why: 'only-whole' }
@@ -190,7 +190,7 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
   return undefined
 }
 
-/** Whether the time for correcting a sale without a supervisor has passed. For a deposit it always has. */
+/** Whether the time limit for correcting a sale without a supervisor has passed. Always true for a deposit. */
 export function isLate(
   order: Order,
   { voidWithinMs }: Pick<OrderView['limits'], 'voidWithinMs'>,
@@ -199,7 +199,7 @@ export function isLate(
   return depositedMinor(order) > 0 || nowMs - Date.parse(order.settledAt ?? order.startedAt) > voidWithinMs
 }
 
-/** Payments that may have been booked to the wrong method: captured cash and card payments. */
+/** Payments that could have been recorded with the wrong method: captured cash and card payments. */
 export function correctable({ payments }: Order): Payment[] {
   return payments.filter(
     ({ method, status, amountMinor }) =>
@@ -207,12 +207,12 @@ export function correctable({ payments }: Order): Payment[] {
   )
 }
 
-/** Payments in cash: what was handed over may have been typed wrong. */
+/** The cash payments, whose tendered amount may have been mistyped. */
 export function tenderedOf(order: Order): Payment[] {
   return correctable(order).filter(({ method }) => method === 'cash')
 }
 
-/** Those of these payments that are recent enough to be corrected. */
+/** Filters the payments to those recent enough to be corrected. */
 export const inTime = (
   payments: readonly Payment[],
   { correctWithinMs }: Pick<OrderView['limits'], 'correctWithinMs'>,

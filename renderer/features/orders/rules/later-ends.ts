@@ -1,6 +1,6 @@
 const hourMs = 3_600_000
 
-/** The times that people usually ask for, if they extend a reservation that ends at `endMs`. All are epoch milliseconds. */
+/** The commonly requested times that would extend a reservation expiring at `endMs`. All times are epoch milliseconds. */
 export function laterEnds(endMs: number, startMs: number) {
   const ends = [
     { value: 'hour', atMs: endMs + hourMs },

@@ -2,7 +2,7 @@ import type { NamedPlace } from '#shared/orders/order'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 
-/** A place as its ticket names it: `Stalls, Row F, seat 12, door 2`. */
+/** A place as printed on its ticket: `Stalls, Row F, seat 12, door 2`. */
 export function placeWords({
   areaName,
   placeLabel,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { lossToRebook } from './rebooking'
 
-it('gives another date for the tickets whose money is due, and not for a friend’s gift card', () => {
+it('rebooks the tickets with a refund due, rather than those refunded to a friend’s gift card', () => {
   const losses = ['friend', 'couple'].map(lostIn => ({ lostIn, mayRebook: true }))
   const onCard = { operationId: 'friend', status: 'paid' } as const
   expect(lossToRebook([onCard, { operationId: 'couple', status: 'due' }], losses)?.lostIn).toBe('couple')

@@ -1,7 +1,7 @@
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Refund } from '#shared/orders/order'
 
-/** The tickets that another date replaces: those whose money is due, before any whose money is on a gift card by now. */
+/** The tickets to rebook on another date. Tickets with a refund due take priority over those already refunded to a gift card. */
 export function lossToRebook<
   Loss extends Pick<NonNullable<OrderView['losses']>[number], 'lostIn' | 'mayRebook'>,
 >(

@@ -18,7 +18,7 @@ it.each([
   ['a whole group', group, 12, 0],
   ['one of two families', families, 4, 0],
   ['half a family', families, 2, 23_00],
-])('says what the other tickets cost more after a refund for %s', (_, lines, back, moreMinor) => {
+])('calculates the surcharge on the remaining tickets after a refund for %s', (_, lines, back, moreMinor) => {
   const order = { status: 'sold', lines, refunds: [] } as unknown as Order
   expect(brokenTermsMinor({ order, priceLists }, lines.slice(0, back))).toBe(moreMinor)
 })

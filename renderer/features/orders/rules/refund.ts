@@ -6,7 +6,7 @@ import { keptLines } from '#shared/orders/order-rules'
 export const placesOf = (lines: readonly Place[]) =>
   lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
 
-/** What the other tickets cost more once these have come back, because their party or group is too small then. */
+/** The surcharge on the remaining tickets if returning these makes their party or group too small for its price. */
 export function brokenTermsMinor(
   { order, priceLists = [] }: Pick<OrderView, 'order' | 'priceLists'>,
   back: readonly TicketLine[],

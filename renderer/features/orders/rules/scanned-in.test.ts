@@ -16,21 +16,21 @@ const tickets = [
 ]
 const order = { ...sold, elsewhere: { tickets } }
 
-it('takes a cancelled barcode for no ticket, even if a valid one has its place', () => {
+it('treats a cancelled barcode as invalid, even if a valid ticket has the same place', () => {
   const papers = ['71', '72']
     .map(code => scannedIn(order, code))
     .map(scan => scan && scannedPaper(order, scan).is)
   expect(papers).toEqual(['given-up', 'valid'])
 })
 
-it('keeps in the history what a later file has cancelled', () => {
+it('keeps tickets cancelled by a later import in the history', () => {
   expect(timelineOf({ order, people: {}, said: {} })).toMatchObject([
     { what: 'cancelled-by-file', at: cancelledAt, tickets: 1, listed: { worthMinor: 20_00 } },
     { what: 'sold', tickets: sold.lines.length + 1, listed: { worthMinor: sold.totalMinor + 20_00 } },
   ])
 })
 
-it('marks a ticket of a party that has not come in, but none that the venue has printed', () => {
+it('highlights a party’s ticket that has not been admitted, but never one that the venue has printed', () => {
   const [, second = line] = sold.lines
   const first = { ...place, code: '73', isCodeShared: true }
   const party = { ...sold, elsewhere: { tickets: [first, { ...place, slot: second.slot, partyCode: '73' }] } }
@@ -43,7 +43,7 @@ it('marks a ticket of a party that has not come in, but none that the venue has 
   for (const order of [reprinted, exchanged]) expect(scannedKey({ order, used }, '73')).toBe(ticketKey(line))
 })
 
-it('knows that a party’s barcode still admits the others after a reprint of one ticket', () => {
+it('detects that a party’s barcode still admits the others after one ticket is reprinted', () => {
   const [, second = line] = sold.lines
   const tickets = [
     { ...place, code: '73', isCodeShared: true },

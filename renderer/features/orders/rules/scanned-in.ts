@@ -6,12 +6,12 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { ticketKey } from './ticket-key'
 
-/** The place and the printing that a scan names. @param kept the tickets that a party's barcode may stand for */
+/** The place and issue number that a scan refers to. @param kept the tickets that a party's barcode may cover */
 export function scannedIn(order: Order, text: string | undefined, kept = keptLines(order)) {
   if (text === undefined) return undefined
   const all = ticketsWithCode(oldPapersOf(order, kept), text)
   const [place, ...more] = all.filter(({ isCancelled }) => !isCancelled)
-  // A cancelled ticket's place may be another ticket's now.
+  // A cancelled ticket's place may now belong to another ticket.
   if (all[0] && !place) return { place: { ...all[0], areaId: '' }, issue: 1 }
   return place && more.length === 0 ? { place, issue: place.issue } : scannedTicket(text)
 }
@@ -24,7 +24,7 @@ export function isReplaced(order: Order, text: string | undefined): boolean {
 export const isPartyCode = ({ elsewhere }: Order, text = ''): boolean =>
   ticketsWithCode(elsewhere?.tickets ?? [], text).some(ticket => ticket.isCodeShared)
 
-/** The ticket that a scan marks. A party's one barcode stands for a ticket that has not come in, if there is one. */
+/** The ticket to highlight for a scan. A party's shared barcode maps to a ticket that has not been admitted, if there is one. */
 export function scannedKey(
   { order, used = [] }: Pick<OrderView, 'order' | 'used'>,
   text: string | undefined,
@@ -48,7 +48,7 @@ export function scannedKey(
   return ticketKey(unused ?? paper.line)
 }
 
-/** Whether a party's one barcode stands for one of these tickets, and still admits others once they are printed again. */
+/** Whether a party's shared barcode covers one of these tickets and would still admit others after they are reprinted. */
 export function leavesPartyCode(order: Order, chosen: readonly TicketLine[]): boolean {
   const { tickets = [] } = order.elsewhere ?? {}
   const onOldPaper = keptLines(order).filter(({ issue = 1 }) => issue === 1)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
 import { savedOn } from './season-saving'
 
-it('names the saving of a season ticket only until a lowered refund has paid for it', () => {
+it('reports a season ticket’s saving only until a reduced refund has recovered it', () => {
   const season = { holderId: 'ada', singleMinor: 30_00 }
   const lines = ['a', 'b', 'c'].map(eventId => ({
     eventId,

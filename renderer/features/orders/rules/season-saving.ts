@@ -5,8 +5,8 @@ import { sum } from '#shared/orders/worth'
 import { seasonTicketOf } from '#shared/seasons/card'
 
 /**
- * What these dates of season tickets cost less than single tickets, vouchers apart. What the venue kept of earlier
- * refunds has paid for some of that.
+ * The saving on these season ticket dates compared with single tickets, ignoring vouchers. Amounts that the venue
+ * withheld from earlier refunds are deducted.
  */
 export function savedOn(order: Order, staying: readonly TicketLine[]): number {
   const paid = paidPricesMinor(order)

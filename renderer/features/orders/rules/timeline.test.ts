@@ -14,8 +14,8 @@ const step = (operationId: string, action: string, at: string): OrderStep => ({
   record: 7,
 })
 
-describe('the beginning of an order', () => {
-  it('is what the first file said of an imported one', () => {
+describe('the first entry in an order’s history', () => {
+  it('reflects the first file for an imported order', () => {
     const change = { at: '2026-11-21T19:00:00Z', moved: [], added: 1, moreMinor: 35_00, also: [] }
     expect(timeline(anOrder({ elsewhere: { tickets: [], changes: [change] } }))).toMatchObject([
       { what: 'changed-by-file', change },
@@ -29,13 +29,13 @@ describe('the beginning of an order', () => {
     ])
   })
 
-  it('keeps the method that was booked then, whatever it was corrected to', () => {
+  it('keeps the originally recorded payment method after a correction', () => {
     const corrected = [{ operationId: 'step-1', method: 'cash' as const }]
     const payments = anOrder().payments.map(payment => ({ ...payment, method: 'card' as const, corrected }))
     expect(timeline(anOrder({ payments }))).toMatchObject([{ what: 'sold', payments: [{ method: 'cash' }] }])
   })
 
-  it('is a reservation where all its money came with a step', () => {
+  it('is a reservation if all payments came from later steps', () => {
     const payments = anOrder().payments.map(payment => ({ ...payment, paymentId: 'step-1.1' }))
     const steps = [step('step-1', 'sale', '2026-11-21T19:00:00Z')]
     expect(timeline(anOrder({ payments, steps }))).toMatchObject([
@@ -44,15 +44,15 @@ describe('the beginning of an order', () => {
     ])
   })
 
-  it('is a payment that was waited for, until its last word and after', () => {
+  it('is a pending payment, both before and after its outcome is known', () => {
     expect(timeline(anOrder({ status: 'paying' }))).toMatchObject([{ what: 'begun' }])
     const steps = [step('step-1', 'payment-not-charged', '2026-11-21T19:00:00Z')]
     expect(timeline(anOrder({ status: 'released', steps })).at(-1)).toMatchObject({ what: 'begun' })
   })
 })
 
-describe('what happened after', () => {
-  it('stands above it, with what its audit record says', () => {
+describe('a later entry', () => {
+  it('appears above the first, with the details from its audit record', () => {
     const steps = [
       step('step-1', 'refund', '2026-11-21T18:05:00Z'),
       step('step-2', 'payment-corrected', '2026-11-21T18:10:00Z'),
@@ -65,7 +65,7 @@ describe('what happened after', () => {
     ])
   })
 
-  it('has money that was due leave with the step that paid it', () => {
+  it('shows a refund that was due under the step that paid it', () => {
     const [dueSince, at] = ['2026-11-21T20:00:00Z', '2026-11-21T20:02:00Z']
     const steps = [step('step-1', 'refund', dueSince), step('step-2', 'paid-back', at)]
     const [paid, returned] = timeline(
@@ -74,7 +74,7 @@ describe('what happened after', () => {
     expect([paid?.paidBack, returned?.paidBack]).toMatchObject([[{ amountMinor: 40_00 }], []])
   })
 
-  it('names the supervisor whose yes it had', () => {
+  it('names the supervisor who approved it', () => {
     const steps = [step('step-1', 'void', '2026-11-21T20:00:00Z')]
     expect(timeline(anOrder({ steps }), { 'step-1': { approvedBy: 'mira' } })).toMatchObject([
       { what: 'void', approver: 'Mira Okafor' },
@@ -82,7 +82,7 @@ describe('what happened after', () => {
     ])
   })
 
-  it('is told once, also of an order that does not say who did its steps', () => {
+  it('appears only once, even if the order does not record who performed its steps', () => {
     const order = anOrder({ refunds: [aRefund(), aRefund({ refundId: 'step-1.2', amountMinor: 1_00 })] })
     expect(timeline(order)).toMatchObject([
       { what: 'refund', who: 'Mira Okafor', refunds: [{ amountMinor: 40_00 }, { amountMinor: 1_00 }] },

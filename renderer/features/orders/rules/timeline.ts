@@ -16,33 +16,33 @@ import { sum } from '#shared/orders/worth'
 /** How an order began. */
 export type OrderOrigin = 'sold' | 'reserved' | 'invoiced' | 'begun' | 'imported'
 
-/** One entry of an order's history, as data; the page puts it into words. */
+/** One entry in an order's history, as data. The page formats it as text. */
 export interface TimelineItem {
   id: string
   at: string
   /** How the order began, or a step's audit action. */
   what: OrderOrigin | (string & {})
-  /** A name where it is known, else the username. */
+  /** The name if known, otherwise the username. */
   who: string
   terminalId: string | undefined
   payments: Payment[]
   refunds: Refund[]
-  /** Refunds of earlier steps whose money left with this one. */
+  /** Refunds from earlier steps that were paid out in this step. */
   paidBack?: Refund[]
   tickets: number | undefined
   /** For a move to another plan: each ticket's old and new seat. */
   moved?: MovedSeat[] | undefined
-  /** For an imported order: what files have said of these tickets. */
+  /** For an imported order: the value and places of these tickets according to the imported files. */
   listed?: { worthMinor: number; places: string[] }
-  /** For an imported order: what a later file has changed. */
+  /** For an imported order: the change made by a later file. */
   change?: FileChange
-  /** Who approved the step: the name if known, else the username. */
+  /** Who approved the step: the name if known, otherwise the username. */
   approver?: string | undefined
   /** The detail of the step's audit record. */
   said: Record<string, unknown>
 }
 
-/** Everything that is known to have happened to an order, the last thing first. */
+/** The order's known history, newest first. */
 export function timelineOf({
   order,
   people,
@@ -68,7 +68,7 @@ function beginningOf(order: Order): TimelineItem {
   const what = howItBegan(order)
   const cancelled = cancelledOf(order)
   const { changes = [] } = order.elsewhere ?? {}
-  // An imported order's payment follows its tickets, whatever a file has done to them since.
+  // An imported order's payment is adjusted whenever a later file changes its tickets.
   const isListed = cancelled.length > 0 || changes.some(change => change.moreMinor !== 0)
   const worthMinor = ticketsMinor([...lines, ...cancelled]) - sum(changes.map(change => change.moreMinor))
   const wasChanged = order.steps?.some(({ action }) =>
@@ -76,7 +76,7 @@ function beginningOf(order: Order): TimelineItem {
   )
   return {
     id: orderId,
-    // The order does not keep the time at which its card was asked for, so it begins with its first ticket.
+    // The order does not store when the card payment was requested, so use the time its first ticket was added.
     at: what === 'begun' ? order.startedAt : madeAt(order),
     what,
     who: sellerName,
@@ -93,7 +93,7 @@ function beginningOf(order: Order): TimelineItem {
               ...payment,
               amountMinor: payment.amountMinor - sum(changes.map(change => change.depositMinor ?? 0)),
             })),
-    // The order no longer says how many tickets a changed reservation began with.
+    // A changed reservation no longer records its original number of tickets.
     tickets:
       (!wasChanged &&
         lines.length +
@@ -149,7 +149,7 @@ const changedByFiles = ({ elsewhere, sellerName }: Order): TimelineItem[] =>
 /** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
 const isOf = (prefix: string) => (payment: Payment) => payment.paymentId.startsWith(`${prefix}.`)
 
-/** A later correction has an entry of its own. */
+/** A later correction has its own entry. */
 function asFirstBooked(payment: Payment): Payment {
   const [first] = payment.corrected ?? []
   return first ? { ...payment, method: first.method, roundingMinor: first.roundingMinor } : payment
@@ -199,7 +199,7 @@ function happeningOf(
   }
 }
 
-/** Refunds and exchanges from before orders recorded who did each step. */
+/** Refunds and exchanges that predate the recording of who performed each step. */
 function unrecorded(
   order: Order,
   known: ReadonlySet<string>,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { draftOf, printersFrom, problemsOf } from './draft'
 
-it('takes a port with the colon that Windows writes after it', () => {
+it('accepts a port name with the trailing colon that Windows shows', () => {
   const draft = { ...draftOf(undefined, undefined), kind: 'device', path: ' COM3: ' } as const
   expect(printersFrom(draft).printer?.address).toEqual({ kind: 'device', path: 'COM3' })
   expect(problemsOf(draft, 'windows')).toEqual({})

@@ -11,7 +11,7 @@ import type { FormProblems } from '../../../ui/use-form'
 import { addressFrom, addressProblems } from '../../settings/parts/address-fields'
 import { anyPapers, choiceOf, type PaperDraft, paperFrom, stockProblems } from './papers'
 
-/** What each choice of a roll printer's paper stores. Plain 80 mm leaves the columns to the printer's model. */
+/** The stored settings for each roll paper option. Plain 80 mm uses the printer model's default column count. */
 const widths = {
   '80': { widthMm: 80 },
   '80/48': { widthMm: 80, columns: 48 },
@@ -21,16 +21,16 @@ const widths = {
 
 type RollKind = PrinterAddress['kind']
 
-/** The card's fields, as they are typed. */
+/** The card's form values, as typed. */
 export interface PrinterDraft extends PaperDraft {
   kind: 'none' | 'system' | RollKind
-  /** Of the system's printer for tickets. */
+  /** The name of the system printer for tickets. */
   name: string
-  /** Where the other papers go when the system prints the tickets. */
+  /** Where other documents are printed when tickets go to a system printer. */
   receiptsOn: 'same' | 'system' | RollKind | 'none'
   receiptsName: string
   receiptsPaper: keyof typeof anyPapers
-  /** Of the roll printer that the till drives itself. */
+  /** The address of the roll printer that the till drives directly. */
   host: string
   port: string
   path: string
@@ -75,7 +75,7 @@ export function draftOf(
   }
 }
 
-/** How the till reaches the roll printer that it drives itself, if it has one. */
+/** The connection type of the roll printer that the till drives directly, if it has one. */
 export function rollKindOf({ kind, receiptsOn }: PrinterDraft): RollKind | undefined {
   const own = kind === 'system' ? receiptsOn : kind
   return own === 'network' || own === 'device' || own === 'queue' ? own : undefined
@@ -85,7 +85,7 @@ function addressOf(draft: PrinterDraft) {
   const kind = rollKindOf(draft)
   if (kind === 'network') return { kind, ...addressFrom(draft) }
   if (kind === 'queue') return { kind, name: draft.queue }
-  // Windows' Ports tab writes a port with a colon.
+  // The Ports tab in Windows shows port names with a trailing colon.
   return kind && { kind, path: draft.path.trim().replace(/^(\w+):$/, '$1') }
 }
 

@@ -2,7 +2,7 @@ import { type SystemPaper, stockMm, stockPaper } from '#shared/paper/system-prin
 import { systemPrinterText as text } from '../../../ui/text/later'
 import type { FormProblems } from '../../../ui/use-form'
 
-/** Paper that takes tickets and receipts alike. */
+/** Paper types suitable for both tickets and receipts. */
 export const anyPapers = {
   'roll-80': { kind: 'roll', widthMm: 80 },
   'roll-58': { kind: 'roll', widthMm: 58 },
@@ -22,7 +22,7 @@ const papers = {
 
 export interface PaperDraft {
   paper: keyof typeof papers | 'other'
-  /** Of `other` stock, in millimetres. */
+  /** The size of `other` stock, in millimetres. */
   stockWidth: string
   stockHeight: string
 }
@@ -39,7 +39,7 @@ export function choiceOf(saved: SystemPaper = papers['roll-80']): PaperDraft {
   return { paper: paper ?? 'other', stockWidth: String(stockWidth), stockHeight: String(stockHeight) }
 }
 
-/** Reads `82.5` and `82,5`. */
+/** Parses `82.5` and `82,5`. */
 const typedMm = (typed: string) => (/^\d+([.,]\d)?$/.test(typed.trim()) ? Number(typed.replace(',', '.')) : 0)
 
 export const paperFrom = ({ paper, stockWidth, stockHeight }: PaperDraft) =>

@@ -6,7 +6,7 @@ import { systemPrinterText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import type { PrinterFieldsProps } from './draft'
 
-/** Asks the till for its installed printers, at once and again at each `run`. */
+/** Fetches the till's installed printers on mount and on each `run`. */
 export function useListedPrinters() {
   const [listed, setListed] = useState<ListedPrinters>()
   const { state, busy, run } = useAction(async () => setListed(await terminal.paper.systemPrinters({})))
@@ -14,7 +14,7 @@ export function useListedPrinters() {
   return { listed, state, busy, run }
 }
 
-/** A printer that was chosen and is no longer listed stays in the choice, and says so. */
+/** A selected printer that is no longer installed stays in the list, marked as missing. */
 export function PrinterSelect(
   props: Omit<PrinterFieldsProps, 'system'> &
     Pick<ListedPrinters, 'printers'> & { field: 'name' | 'receiptsName' | 'queue' },
@@ -23,7 +23,7 @@ export function PrinterSelect(
   const chosen = draft[field]
   const options = (printers ?? []).map(({ name, label }) => ({
     value: name,
-    // Two printers of one model have the same label.
+    // Two printers of the same model have the same label, so add the name.
     label: printers?.some(other => other.label === label && other.name !== name)
       ? `${label} (${name})`
       : label,

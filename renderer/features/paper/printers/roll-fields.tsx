@@ -11,7 +11,7 @@ import { PrinterSelect, useListedPrinters } from './printer-select'
 const text = settingsText.printer
 const widths = (['80', '80/48', '80/42', '58'] as const).map(value => ({ value, label: text.widths[value] }))
 
-/** The paper and the address of the roll printer that the till drives itself, if it has one. */
+/** The paper and address fields for the roll printer that the till drives directly, if it has one. */
 export function RollFields({
   draft,
   problems,

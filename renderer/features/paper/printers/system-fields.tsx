@@ -10,7 +10,7 @@ import { PrinterSelect, Problem, useListedPrinters } from './printer-select'
 
 const destinations = ['same', 'system', 'queue', 'network', 'device', 'none'] as const
 
-/** The system's printer for tickets with its paper, and where receipts go. */
+/** The fields for the system ticket printer, its paper and the receipt destination. */
 export function SystemFields({ draft, problems, set, system }: PrinterFieldsProps) {
   const { listed, state, busy, run } = useListedPrinters()
   const printers = listed?.printers

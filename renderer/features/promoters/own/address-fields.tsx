@@ -7,7 +7,7 @@ import type { FormProblems } from '../../../ui/use-form'
 
 const text = tenderText.invoice
 
-/** A sentence for each field that keeps the invoice from being issued. */
+/** An error message for each field that prevents the invoice from being issued. */
 export const addressProblems = (address: InvoiceForm): FormProblems =>
   Object.fromEntries(
     Object.entries(invoiceProblems(address)).map(([name, problem]) => {
@@ -21,7 +21,7 @@ export const addressProblems = (address: InvoiceForm): FormProblems =>
     }),
   )
 
-/** Whom an invoice is made out to. */
+/** The billing address fields for an invoice. */
 export function AddressFields(props: {
   address: InvoiceForm
   onAddress(address: InvoiceForm): void

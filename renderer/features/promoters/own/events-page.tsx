@@ -23,7 +23,7 @@ const counted = (title: string, of: (event: OwnEvent) => number): DataTableColum
   cell: event => count(of(event)),
 })
 
-/** Today's and coming events, the next first; then the earlier ones, the latest first. */
+/** Today's and upcoming events, soonest first, followed by past events, latest first. */
 function comingFirst(events: readonly OwnEvent[]): OwnEvent[] {
   const isOver = ({ start }: OwnEvent) => Date.parse(start) < Date.now() - dayMs
   return [...events.filter(event => !isOver(event)), ...events.filter(isOver).reverse()]

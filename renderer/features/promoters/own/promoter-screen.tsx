@@ -2,7 +2,7 @@ import { Route, Switch } from 'wouter'
 import { EventPage } from './event-page'
 import { EventsPage } from './events-page'
 
-/** The one screen of a promoter: their events, and one of them in detail. */
+/** The promoter's only screen: a list of their events, and the details of each. */
 export function PromoterScreen() {
   return (
     <div className="grid h-full">

@@ -36,11 +36,11 @@ const offersOf = ({ quota, event }: EventInDetail) =>
     })),
   )
 
-/** Two ticket types may sell the same place. */
+/** Deduplicate, since two ticket types may cover the same place. */
 const placeCountOf = ({ quota }: EventInDetail) =>
   new Set(quota.flatMap(({ areaId, places }) => places.map(({ slot }) => `${areaId} ${slot}`))).size
 
-/** Sells places of the quota on an invoice to the promoter. */
+/** Sells places from the quota, invoiced to the promoter. */
 export function QuotaCard({ onChanged, ...detail }: EventInDetail & { onChanged(): Promise<void> }) {
   const { eventId, currency } = detail.event
   const timeZone = useTimeZone()
@@ -73,7 +73,7 @@ export function QuotaCard({ onChanged, ...detail }: EventInDetail & { onChanged(
       setMade(await terminal.ownEvents.sell({ ...request, orderId: ids.idFor(request) }))
       setTyped('')
     } catch (failure) {
-      // Until the cluster answers, the form keeps its places and its id, so that Enter retries the same sale.
+      // Until the cluster responds, the form keeps its places and its id, so that Enter retries the same sale.
       if (!isRefusal(failure) || ['OUTCOME_UNKNOWN', 'NO_QUORUM', 'STORAGE_FULL'].includes(failure.code))
         throw failure
       ids.done()

@@ -7,7 +7,7 @@ import { booksText, promoterText as text } from '../../../ui/text/later'
 
 const { headings } = booksText
 
-/** All sales of an event, beside those of today and yesterday. */
+/** An event's total sales, alongside today's and yesterday's. */
 export function SalesCard({ event }: EventInDetail) {
   const rows = [
     { title: headings.sold, figure: (sales: PromoterSales) => count(sales.tickets) },
@@ -43,7 +43,7 @@ export function SalesCard({ event }: EventInDetail) {
   )
 }
 
-/** How many places were sold by each day before the performance, the latest day first. */
+/** Cumulative places sold for each day before the performance, latest day first. */
 export function PaceCard({ event, pace }: EventInDetail) {
   return (
     <Card title={booksText.reports.pace.sheet} className="max-h-96 overflow-hidden">

@@ -14,7 +14,7 @@ import { placesText } from './parts'
 const { headings, reports } = booksText
 type PromoterPriceRow = EventInDetail['prices'][number]
 
-/** What an event has earned at each price, and what the venue has settled. */
+/** An event's takings at each price, and the venue's settlements. */
 export function StatementCard({ event: { eventId, currency }, prices, settlements }: EventInDetail) {
   const timeZone = useTimeZone()
   const money = (minor: number) => formatMoney(minor, currency)

@@ -11,7 +11,7 @@ import { customerOf, useList } from './use-list'
 const plan = { as: 'bars', by: ['name'], value: 'spent' } as const
 const bars = 6
 
-/** All who have paid for tickets, by what they spent. */
+/** All customers who have paid for tickets, ranked by spend. */
 export function BestCustomers() {
   const list = useList({ leastSpentMinor: 1 })
   const { rows, sums, told, today } = list

@@ -26,14 +26,14 @@ export function ConditionField({ condition, who, onWho }: FieldProps & { conditi
   )
 }
 
-/** The field of the least spend. Its amount counts on Enter, when the field is left, and on `take`. */
+/** The minimum spend field. Its value is applied on Enter, on blur and when `take` is called. */
 export function useSpendField({ who, onWho }: FieldProps, currency: string) {
   const text = visitorsText.filter
   const inForce = currency && who.leastSpentMinor ? format.amountText(who.leastSpentMinor, currency) : ''
   const [typed, setTyped] = useState(inForce)
   const [refused, setRefused] = useState<string>()
   useEffect(() => setTyped(inForce), [inForce])
-  /** @returns the conditions with what is typed; undefined if that is no amount */
+  /** @returns the conditions including the typed amount, or undefined if the amount is invalid */
   function take(): CustomerFilter | undefined {
     const minor = typedSum(typed.trim() || '0', currency)
     if (minor === undefined) return void setRefused(typed)

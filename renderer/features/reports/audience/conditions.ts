@@ -7,7 +7,7 @@ const text = visitorsText.filter
 const { headings } = booksText
 const months = [1, 3, 6, 12, 18, 24, 36]
 
-/** A field of the list: each of its options sets some `parts` of the filter, and clears the others. */
+/** A filter field for the list. Each option sets some of the filter's `parts` and clears the others. */
 export interface Condition {
   label: string
   parts: readonly (keyof CustomerFilter)[]
@@ -55,11 +55,11 @@ export const byLastVisit: Condition = {
   ],
 }
 
-/** The label of the option that is in force. */
+/** The label of the active option. */
 export const chosenOf = ({ parts, options }: Condition, who: CustomerFilter): string =>
   options.find(option => parts.every(part => option.who[part] === who[part]))?.label ?? text.fromLink
 
-/** The conditions in words, for a paper or a file, which has no fields. */
+/** The conditions as text, for printouts and files, which have no filter fields. */
 export const conditionsText = (who: CustomerFilter, currency: string): string[] => [
   ...[byConsent, byVisits, byLastVisit]
     .filter(one => chosenOf(one, who) !== text.any)

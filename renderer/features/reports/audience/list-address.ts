@@ -1,13 +1,13 @@
 import { type CustomerFilter, customerFilter } from '#shared/reports/audience'
 import { type ReportSelection, addressOf } from '../rules/asked'
 
-/** The address of a list. Other reports do not read its conditions, so these stay behind when the view changes. */
+/** The URL of a list. Other reports ignore its conditions, so they are dropped when the view changes. */
 export function listAddress(path: string, asked: ReportSelection, who: CustomerFilter): string {
   const conditions = Object.entries(who).filter(([, value]) => value !== undefined)
   return addressOf(path, { ...asked, ...Object.fromEntries(conditions) })
 }
 
-/** The conditions in a query string. Like `readAsked`, it drops invalid ones. */
+/** Parses the conditions from a query string. Like `readAsked`, it drops invalid ones. */
 export function conditionsIn(search: string): CustomerFilter {
   const given = [...new URLSearchParams(search)].filter(([, value]) => value !== '')
   return Object.assign({}, ...given.map(([part, value]) => customerFilter.safeParse({ [part]: value }).data))

@@ -20,15 +20,15 @@ interface ListPageProps {
   list: List
   question: string
   about: string
-  /** Further fields of the filter, and what they say in words. */
+  /** Additional filter fields, and their descriptions. */
   fields?: ReactNode
   conditions?: readonly string[]
   chart?: ChartData | undefined
-  /** What stands above the table, if anybody is listed. */
+  /** Shown above the table if the list is not empty. */
   children?: ReactNode
 }
 
-/** A table of customers, each of whom leads to their page. */
+/** A table of customers, each linking to the customer's page. */
 export function ListPage({ list, question, about, fields, conditions = [], chart, children }: ListPageProps) {
   const { asked, onAsk, today, answer, rows, sums, told, isOld } = list
   const choices = useChoices()

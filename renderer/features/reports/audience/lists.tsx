@@ -6,7 +6,7 @@ import { ListPage } from './list-page'
 import { Mailing } from './mailing'
 import { type List, useList } from './use-list'
 
-/** All customers, to be narrowed to those who shall get a mailing. */
+/** All customers, with filters for selecting the recipients of a mailing. */
 export function Lists() {
   return <MailingList list={useList({})} lastVisit={byLastVisit} {...booksText.reports.customers} />
 }

@@ -19,15 +19,15 @@ const text = visitorsText.mailing
 
 interface MailingProps {
   list: List
-  /** The list's conditions with what is still being typed; undefined if that cannot be read. */
+  /** The list's conditions including any uncommitted input, or undefined if that input is invalid. */
   takeTyped(): CustomerFilter | undefined
 }
 
-/** Saves those of a list who have said yes: to the list's consent, or else to the newsletter. */
+/** Exports the customers in a list who have opted in to the list's consent purpose, which defaults to the newsletter. */
 export function Mailing({ list, takeTyped }: MailingProps) {
   const { consent: purpose = 'newsletter', productionId, eventId } = list.filter
   const { production } = chosenIn(useChoices(), list.asked)
-  // A promoter gets only the customers of his own production.
+  // A promoter only gets the customers of their own production.
   const lacksProduction = purpose === 'presenters' && !productionId && !eventId
   const [outcome, setOutcome] = useState<{ filter: string; words: string }>()
   const { state, busy, run } = useAction(async () => {

@@ -9,15 +9,15 @@ import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { conditionsIn, listAddress } from './list-address'
 
-/** A large venue has tens of thousands of customers, which would make each change of the filter slow. */
+/** Limit the initial rows: a large venue has tens of thousands of customers, which would make every filter change slow. */
 const shownAtFirst = 1_000
 
 export const customerOf = ([username]: ReportRow) => personPath(String(username))
 
 /**
- * The customers that the address asks for, with their sums.
- * @param usual the view's own conditions, unless the address has others
- * @param hasPeriod whether the view heeds the period
+ * The customers selected by the URL, with their totals.
+ * @param usual the view's default conditions, which the URL can override
+ * @param hasPeriod whether the view filters by period
  */
 export function useList(usual: CustomerFilter, hasPeriod = true) {
   const [path, navigate] = useLocation()

@@ -22,10 +22,10 @@ interface Props {
 
 const useUnsaved = unsavedDrafts<{ seen: ChartOfAccounts; wanted: ChartOfAccounts }>()
 
-/** What was typed into the form and not saved. It waits while another page is open. */
+/** The form's unsaved input, which is kept while another page is open. */
 export const useUnsavedAccounts = () => useUnsaved('house')
 
-/** The venue names its accounts here, once. */
+/** The form for the one-off set-up of the venue's chart of accounts. */
 export function AccountsForm({ chart, currency, onSaved }: Props) {
   const [state, setState] = useState<'closed' | 'open' | 'saved'>('closed')
   const [unsaved, keep] = useUnsavedAccounts()
@@ -36,7 +36,7 @@ export function AccountsForm({ chart, currency, onSaved }: Props) {
       keep(() => undefined)
       setState(next)
     })
-    // The long form is gone, so this also scrolls back to its card.
+    // The long form has closed, so focusing the button also scrolls back to its card.
     button.current?.focus()
     onSaved()
   }

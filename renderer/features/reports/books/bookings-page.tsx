@@ -16,10 +16,10 @@ import { OwedCard } from './owed-card'
 import { SaveBooks } from './save-books'
 import { TotalsCard } from './totals-card'
 
-/** The page lists this many lines; the file has all. */
+/** The maximum number of lines shown on the page. The file contains all of them. */
 const mostShown = 150
 
-/** A period's totals and booking lines, what was owed at its end, the closed months, and the venue's accounts. */
+/** A period's totals and journal entries, the liabilities at its end, the closed months and the venue's accounts. */
 export function BookingsPage() {
   const books = useBooks(['journal', 'owed', 'closed-months'])
   const { answer: chart, ...reading } = useRead(() => terminal.reports.accounts({}))

@@ -15,7 +15,7 @@ import { useAsked } from '../use-asked'
 import { useReports } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
 
-/** Reads reports of the books, which know no filter but days and currency. The first one names the page. */
+/** Loads accounting reports, which can be filtered only by days and currency. The first report gives the page its name. */
 export function useBooks(names: [ReportName, ...ReportName[]]) {
   const [asked, ask] = useAsked()
   const { day: today } = useVenueMoment()
@@ -23,13 +23,13 @@ export function useBooks(names: [ReportName, ...ReportName[]]) {
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
   const { pages, answered, ...reading } = useReports([{ names, filter }])
   const onPeriod = (next: ReportPeriod) => ask({ ...asked, period: next })
-  /** The days of the figures on the screen, which follow `filter` once they are read. */
+  /** The days of the figures on screen. They catch up with `filter` once the new figures have loaded. */
   const shown = answered[0]?.filter ?? filter
   return { ...reading, shown, name: names[0], page: pages?.[0], filter, period, today, onPeriod }
 }
 export type AccountingData = ReturnType<typeof useBooks>
 
-/** The head and the filter of the accountant's pages. */
+/** The header and filter for the accounting pages. */
 export function BooksFrame(props: { books: AccountingData; tools: ReactNode; children(page: ReportPage): ReactNode }) {
   const { name, page, period, today, onPeriod, state, again, isOld, isWaiting } = props.books
   const { question, about } = booksText.reports[name]

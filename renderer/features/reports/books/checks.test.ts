@@ -4,7 +4,7 @@ import { usualAccounts } from '#shared/reports/accounts'
 import { openPointsOf } from './open-points'
 import { newlyShared } from './shared-accounts'
 
-it('asks once about accounts that share a number or a name', () => {
+it('asks only once about accounts that share a number or a name', () => {
   const usual = { numbers: usualAccounts, titles: {}, noTaxName: '' }
   const shared = { ...usual, numbers: { ...usualAccounts, tickets: '1000 ' } }
   expect(newlyShared(usual, shared)).toContain('“Cash in the drawers” and “Tickets earned” share “1000”')
@@ -14,7 +14,7 @@ it('asks once about accounts that share a number or a name', () => {
   )
 })
 
-it('finds what is unfinished in a month, and nothing of the next', () => {
+it('finds a month’s unfinished work and ignores the next month’s', () => {
   const date = (name: string, starts: string, promoter: string | null) => [
     name,
     name,

@@ -36,7 +36,7 @@ async function readDays(days: Days, currencies: readonly string[]) {
   return { days, pages: pages.flat(), unapproved, movements, settlements }
 }
 
-/** Lists what is unfinished in the days that are not closed yet, and closes them, whatever it has found. */
+/** Lists unfinished work in the days that are still open, and lets the manager close them regardless. */
 export function CloseMonth({
   days,
   currencies,

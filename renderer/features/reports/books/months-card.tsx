@@ -15,7 +15,7 @@ export function closingIn(page: AccountingData['page']) {
   return { closedUntil, by }
 }
 
-/** Says on paper whether the printed days are closed, and by whom. */
+/** States on the printout whether the days are closed, and by whom. */
 export function PrintedClosing({ books: { page, shown } }: { books: AccountingData }) {
   const { closedUntil, by } = closingIn(page)
   return (
@@ -26,8 +26,8 @@ export function PrintedClosing({ books: { page, shown } }: { books: AccountingDa
 }
 
 /**
- * Says how far the books are closed. It offers the month in which the period ends, or else the last one that is over.
- * A month is closed only while its own figures are on the screen.
+ * Shows the date up to which the books are closed, and offers to close the month in which the period ends, or otherwise
+ * the last complete month. A month can be closed only while its figures are on screen.
  */
 export function MonthsCard({ books: { page, shown, today, again, onPeriod } }: { books: AccountingData }) {
   const { closedUntil, by } = closingIn(page)

@@ -1,6 +1,6 @@
 import type { bookFiles } from '#shared/reports/book-files'
 
-/** What is saved for the accountant: the only file itself, or a ZIP archive of all. */
+/** The export for the accountant: the file itself if there is only one, otherwise a ZIP archive. */
 export async function asOneFile({ stem, files }: ReturnType<typeof bookFiles>) {
   const [first, second] = files
   if (first && !second) return { name: first.name, content: first.csv }

@@ -19,13 +19,13 @@ import { dayText, moneyText } from '../rules/value-text'
 
 export const checkedReports = ['cash-without-shift', 'statement-dates', 'owed'] satisfies ReportName[]
 
-/** What is known of the days that a manager is about to close. */
+/** The data for the days that a manager is about to close. */
 export interface OpenDays {
   days: Days
   venue: BusinessDaySettings
   /** The `checkedReports` of each currency. */
   pages: readonly Pick<ReportPage, 'currency' | 'reports'>[]
-  /** The day of each shift that is still open, and of everything that waits for approval. */
+  /** The day of each shift that is still open, and of each item awaiting approval. */
   unclosed: readonly string[]
   unapproved: readonly string[]
   movements: readonly Movement[]
@@ -33,11 +33,11 @@ export interface OpenDays {
   events: readonly { eventId: string; productionId: string }[]
 }
 
-/** One kind of unfinished work, with a link to each place where it is done. */
+/** One kind of unfinished work, with links to the pages where it can be resolved. */
 export interface OpenPoint {
   kind: 'unclosed' | 'uncounted' | 'unapproved' | 'unsettled' | 'due'
   links: { label: string; href: string }[]
-  /** The money of all links, in each currency. */
+  /** The total across all links, per currency. */
   sum?: string
 }
 
@@ -47,7 +47,7 @@ const rowsIn = ({ reports }: OpenDayPage, name: (typeof checkedReports)[number])
 const dayPath = (day: string, currency?: string) =>
   addressOf(pathOf('day'), { period: { from: day, until: day }, ...(currency && { currency }) })
 
-/** What is unfinished in these days, the most urgent first. */
+/** The unfinished work in these days, most urgent first. */
 export function openPointsOf(open: OpenDays): OpenPoint[] {
   const toDays = (days: readonly string[]) =>
     [...new Set(days)]

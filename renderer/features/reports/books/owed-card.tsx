@@ -5,7 +5,7 @@ import { accountsText, booksText } from '../../../ui/text/later'
 import { dayText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'
 
-/** What the venue owed its customers at the end of a day. @param props.rows of the report `owed` */
+/** The amount that the venue owed its customers at the end of a day. @param props.rows the rows of the `owed` report */
 export function OwedCard(props: {
   rows: readonly (readonly ReportValue[])[]
   day: string

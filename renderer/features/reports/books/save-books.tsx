@@ -30,7 +30,7 @@ interface SaveProps {
   chart: ChartOfAccounts
 }
 
-/** Saves the period in the accountant's layout, which this till remembers. */
+/** Exports the period in the accountant's file format. This till remembers the chosen format. */
 export function SaveBooks(props: SaveProps) {
   const [layout, setLayout] = useState<AccountingFileLayout>(lastLayout)
   const choose = (next: AccountingFileLayout) => {
@@ -40,7 +40,7 @@ export function SaveBooks(props: SaveProps) {
   return (
     <>
       <Select label={text.layout} labelShown={false} value={layout} options={options} onValue={choose} />
-      {/* Each file has its own button, so that one which is still being made does not hold up the next. */}
+      {/* The `key` gives each file its own button state, so that an export in progress does not block the next. */}
       <SaveFile key={JSON.stringify([layout, props.books.filter])} layout={layout} {...props} />
     </>
   )
@@ -64,7 +64,7 @@ function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps &
   const notes = useRef<HTMLDivElement>(null)
   const saveOrAsk = () => {
     confirmIfNeeded(unsaved && text.form.notInFile, save.run)
-    // The key also works far down in the form, from where the question is out of sight.
+    // The shortcut also works far down the form, where the prompt would be out of view.
     if (unsaved) notes.current?.parentElement?.scrollIntoView({ block: 'center' })
   }
   usePageKeys({ 'Alt+S': saveOrAsk })

@@ -1,7 +1,7 @@
 import { type Account, accountNames, type ChartOfAccounts } from '#shared/reports/accounts'
 import { accountsText as text } from '../../../ui/text/later'
 
-/** Xero tells accounts apart by their numbers, and QuickBooks by their names. */
+/** Xero identifies accounts by number, and QuickBooks by name. */
 function sharedIn({ numbers, titles }: ChartOfAccounts): string[] {
   const sharing = (keyOf: (name: Account) => string) =>
     [...new Set(accountNames.map(keyOf))].flatMap(key => {
@@ -14,7 +14,7 @@ function sharedIn({ numbers, titles }: ChartOfAccounts): string[] {
   ]
 }
 
-/** Says which accounts a change gives the same number or name. Empty if there are none. */
+/** Describes the accounts that would share a number or name as a result of a change. Empty if there are none. */
 export function newlyShared(seen: ChartOfAccounts, wanted: ChartOfAccounts): string {
   const accepted = sharedIn(seen)
   return sharedIn(wanted)

@@ -14,7 +14,7 @@ import { TableCard } from '../table/table-card'
 import { rowsOf } from '../use-reports'
 import { BooksFrame, useBooks } from './books-frame'
 
-/** The tax of a period by rate. */
+/** A period's tax, by rate. */
 export function TaxPage() {
   const books = useBooks(['tax'])
   const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))

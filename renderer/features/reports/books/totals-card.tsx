@@ -6,7 +6,7 @@ import { exportText, accountsText as text } from '../../../ui/text/later'
 import type { ReportRow } from '../rules/table'
 import { moneyColumn, TableCard } from '../table/table-card'
 
-/** What a period has booked on each account. @param props.rows of the report `journal` */
+/** A period's totals for each account. @param props.rows the rows of the `journal` report */
 export function TotalsCard(props: { rows: readonly ReportRow[]; chart: ChartOfAccounts; currency: string }) {
   const { rows, chart, currency } = props
   const totals = totalsByAccount(rows, { chart, currency, books: { exportText, format } })

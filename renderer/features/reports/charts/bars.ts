@@ -2,14 +2,14 @@ import type { EChartsOption } from 'echarts'
 import type { Points } from './chart-data'
 import { hiddenAxis, type ChartTheme } from './look'
 
-/** Room for amounts at the right, between things, and for a letter of a name, in pixels. */
+/** In pixels: the width of the amounts on the right, the gap between elements, and the width of one letter of a name. */
 const valueWidth = 84
 const gap = 12
 const letterWidth = 7
-/** The share of the picture that names may take; longer ones are cut. */
+/** The maximum share of the chart's width for names. Longer names are truncated. */
 const mostForNames = 0.48
 
-/** Names at the left, amounts at the right under each other, and between them the bars. */
+/** A bar chart with names on the left, amounts aligned on the right and the bars in between. */
 export function barsOption({ points, text, most }: Points, look: ChartTheme, width: number): EChartsOption {
   const longest = Math.max(...points.map(({ label }) => label.length))
   const nameWidth = Math.round(Math.min(width * mostForNames, (longest + 2) * letterWidth))

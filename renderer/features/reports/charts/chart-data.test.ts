@@ -11,8 +11,8 @@ function drawn(name: keyof typeof reportPages, rows: (string | number)[][], befo
   return chartOf({ name, plan, rows, before, until, told })
 }
 
-describe('a line of days', () => {
-  it('falls to nothing on a day without a sale, and goes on until the last day', () => {
+describe('a daily line chart', () => {
+  it('drops to zero on a day without sales, and continues to the last day', () => {
     const chart = drawn('by-day', [
       ['2026-11-17', 1, 500, 0, 0, 500],
       ['2026-11-19', 1, 700, 0, 0, 700],
@@ -22,7 +22,7 @@ describe('a line of days', () => {
 })
 
 describe('the pace of an event', () => {
-  it('stays where it was on days without a sale, and ends today', () => {
+  it('stays flat on days without sales, and ends today', () => {
     const now = [
       [9, 10, 0.1],
       [6, 40, 0.4],
@@ -44,7 +44,7 @@ describe('the pace of an event', () => {
   })
 })
 
-describe('columns of hours', () => {
+describe('hourly columns', () => {
   it('end with the hours after midnight', () => {
     const rows = [1, 4, 19].map(hour => [hour, hour, 0, 0, 0])
     expect(drawn('load', rows)).toMatchObject({ points: [4, 19, 1].map(value => ({ value })) })
@@ -52,7 +52,7 @@ describe('columns of hours', () => {
 })
 
 describe('bars', () => {
-  it('are named by what tells them apart', () => {
+  it('are labelled with the values that distinguish them', () => {
     const chart = drawn('by-ticket-type', [
       ['Ferry', 'Zone A', 'Adult', 1, 500, 0, 0, 500],
       ['Ferry', 'Zone A', 'Child', 1, 300, 0, 0, 300],
@@ -60,13 +60,13 @@ describe('bars', () => {
     expect(chart).toMatchObject({ points: [{ label: 'Adult' }, { label: 'Child' }] })
   })
 
-  it('are described in words, with how many more there are', () => {
+  it('have a text description that includes the number omitted', () => {
     const rows = Array.from({ length: 12 }, (_, at) => [`Type ${at}`, 1, 1_000, 0, 0, 1_000])
     expect(drawn('by-event-type', rows)?.description).toMatch(/^Net sales: Type 0 €10, .* 12 in all\.$/)
   })
 })
 
-it('begins the busy hours when the business day does', () => {
+it('starts the busy hours chart at the start of the business day', () => {
   const chart = drawn('by-hour', [
     [5, 1, 3, 900],
     [5, 22, 8, 2_400],
@@ -74,8 +74,8 @@ it('begins the busy hours when the business day does', () => {
   expect(chart).toMatchObject({ hours: [22, 23, 0, 1], description: 'Busiest: Fri 22–23, 8 tickets' })
 })
 
-describe('what is left to sell', () => {
-  it('is drawn in front of all there was, the most first', () => {
+describe('availability', () => {
+  it('is drawn over the total capacity, largest first', () => {
     const rowOf = (area: string, capacity: number, left: number) => [
       ...['ferry', 'Ferry', '2026-11-20T20:00:00Z', area, capacity, capacity - left, 0, 0, '', left],
     ]
@@ -89,7 +89,7 @@ describe('what is left to sell', () => {
   })
 })
 
-it('draws the prices of a date that took most, whatever the order of its table', () => {
+it('charts a date’s highest-earning prices, regardless of the table’s order', () => {
   const rows = Array.from({ length: 12 }, (_, n) => [`Zone ${n}`, 'Adult', 1, 0, 0, 0, 0, n, 0, 0, 0, ''])
   expect(drawn('settlement', rows)).toMatchObject({ points: { 0: { value: 11 }, 9: { value: 2 } } })
 })

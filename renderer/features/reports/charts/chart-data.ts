@@ -5,21 +5,21 @@ import { columnOf } from '../rules/table'
 import { valueText, wholeMoneyText } from '../rules/value-text'
 import { type ChartPoint, type ChartSource, pointsOf } from './points'
 
-/** What was sold in an hour of a weekday; 1 is Monday. */
+/** Sales in one hour of a weekday, where Monday is 1. */
 export interface HeatCell {
   weekday: number
   hour: number
   value: number
-  /** The address that a click opens. */
+  /** The URL that a click opens. */
   href?: string | undefined
 }
 
 interface ChartDescription {
-  /** Which figure it shows, where no heading of the page says so. */
+  /** The name of the figure shown, if no page heading identifies it. */
   figure?: string
-  /** What a screen reader says in place of the picture. */
+  /** The text alternative for screen readers. */
   description: string
-  /** Formats a value for a bar or an axis: amounts without their cents. */
+  /** Formats a value for a bar or an axis. Amounts are shown without cents. */
   text(value: number): string
   /** Formats a value exactly. */
   exact(value: number): string
@@ -31,11 +31,11 @@ export interface Points extends ChartDescription {
   points: readonly ChartPoint[]
   /** The highest possible value, where the axis ends. */
   most?: number
-  /** The index of a point that the axis must name, such as the first night. */
+  /** The index of a point that must be labelled on the axis, such as the first night. */
   anchor?: number
   /** What the labels mean, if they are bare numbers. */
   by?: string
-  /** Says that the chart leaves rows out. */
+  /** A note that the chart omits some rows. */
   cut?: string
 }
 
@@ -54,7 +54,7 @@ export const cutOf = (data: ChartData) => (data.as === 'heat' ? undefined : data
 /** More bars would not make the chart clearer; the table has all rows. */
 const mostBars = 10
 
-/** @returns undefined where there is nothing to draw. */
+/** @returns undefined if there is nothing to draw. */
 export function chartOf(source: ChartSource): ChartData | undefined {
   const { name, plan, rows, told } = source
   if (rows.length === 0) return undefined
@@ -77,7 +77,7 @@ export function chartOf(source: ChartSource): ChartData | undefined {
   return { as: plan.as, figure, points, text, exact, description, ...more }
 }
 
-/** By weekday and hour. The columns run from the first to the last hour with a sale on any day. */
+/** A heat map by weekday and hour. The columns run from the first to the last hour with a sale on any day. */
 function heatOf(
   { name, rows, told, hrefOf }: ChartSource,
   value: TableColumn,

@@ -19,8 +19,8 @@ const onPaper = classes(
 const paperWidth = 800
 
 /**
- * Draws a chart as wide as the room it is given, `height` pixels high. A screen reader gets its description; its table
- * is on the report's page.
+ * Draws a chart that fills the available width and is `height` pixels high. Screen readers get its description, and its
+ * table is on the report page.
  */
 export function Chart({ data, height }: { data: ChartData; height: number }) {
   const box = useRef<HTMLDivElement>(null)
@@ -45,7 +45,7 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
   useLayoutEffect(() => {
     if (!chart || chart.isDisposed()) return
     const drawn = isPrinting ? Math.min(width, paperWidth) : width
-    // Resizing lays the page out and draws the old chart once more.
+    // Resize only when needed, because it forces a layout and redraws the old chart.
     if (chart.getWidth() !== drawn || chart.getHeight() !== height) chart.resize({ width: drawn, height })
     chart.setOption(optionOf(data, look, drawn), { notMerge: true })
     chart.getZr().flush()
@@ -53,10 +53,10 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
     box.current?.querySelector('svg')?.setAttribute('viewBox', `0 0 ${drawn} ${height}`)
   }, [chart, data, look, width, height, isPrinting])
 
-  // The table under it has the same links for the keyboard.
+  // Keyboard users get the same links in the table below.
   useEffect(() => {
     if (!chart || chart.isDisposed()) return
-    // A line or a short bar is hard to hit, so the whole column or row of a point takes the click.
+    // A line or a short bar is hard to hit, so a point's whole column or row is clickable.
     const open = ({ offsetX, offsetY }: { offsetX: number; offsetY: number }) => {
       const value = chart.convertFromPixel({ seriesIndex: 0 }, [offsetX, offsetY])
       const href = hrefAt(data, { dataIndex: value[data.as === 'bars' ? 1 : 0] ?? -1, value })

@@ -1,4 +1,4 @@
-/** The parts of Apache ECharts that the reports use; nothing else of it is loaded. */
+/** The parts of Apache ECharts that the reports use. The rest is not loaded. */
 import { BarChart, HeatmapChart, LineChart } from 'echarts/charts'
 import { GridComponent, TitleComponent, TooltipComponent, VisualMapComponent } from 'echarts/components'
 import { init, use } from 'echarts/core'

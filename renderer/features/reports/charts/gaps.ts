@@ -1,6 +1,6 @@
 import { plusDays } from '../rules/days'
 
-/** Fills in the days without a sale, which have no row, with 0. */
+/** Fills in 0 for days without sales, which have no row. */
 export function everyDay(sold: ReadonlyMap<string, number>, until: string): [day: string, value: number][] {
   const days: [string, number][] = []
   const [first] = sold.keys()
@@ -12,8 +12,8 @@ export function everyDay(sold: ReadonlyMap<string, number>, until: string): [day
 /**
  * The running total of sales for each day before an event. A day without a sale repeats the previous total.
  *
- * @param from the most days before the event; the total is 0 before the first sale
- * @param to the fewest days before the event; days still to come are null
+ * @param from the earliest point, in days before the event; the total is 0 before the first sale
+ * @param to the latest point, in days before the event; future days are null
  */
 export function everyDayToGo(sold: ReadonlyMap<number, number>, from: number, to: number): (number | null)[] {
   const nearest = Math.min(...sold.keys())

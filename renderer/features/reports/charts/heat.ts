@@ -3,7 +3,7 @@ import { booksText } from '../../../ui/text/later'
 import type { Heat } from './chart-data'
 import { hiddenAxis, type ChartTheme } from './look'
 
-/** Weekdays as rows, hours as columns: the more was sold, the more a cell contrasts with the background. */
+/** Weekdays are rows and hours are columns. The higher the sales, the more a cell contrasts with the background. */
 export function heatOption({ cells, hours }: Heat, look: ChartTheme): EChartsOption {
   const most = Math.max(1, ...cells.map(({ value }) => value))
   const sold = new Map(cells.map(({ weekday, hour, value }) => [`${weekday} ${hour}`, value]))

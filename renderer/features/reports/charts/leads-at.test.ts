@@ -18,14 +18,14 @@ function drawn(name: keyof typeof reportPages, row: ReportRow) {
   return chart
 }
 
-it('leads from a bar to the orders behind it', () => {
+it('links a bar to the orders behind it', () => {
   const sellers = drawn('by-seller', ['anna', 'Anna Byrne', 2, 100, 0, 0, 100, 0])
   expect(leadsOn(sellers)).toBe(true)
   expect(hrefAt(sellers, { dataIndex: 0 })).toBe('/reports/orders?period=week&seller=anna')
   expect(hrefAt(sellers, { dataIndex: 1 })).toBeUndefined()
 })
 
-it('leads from a cell of the busy hours to theirs', () => {
+it('links a cell of the busy hours chart to its orders', () => {
   const busy = drawn('by-hour', [5, 18, 7, 100])
   expect(hrefAt(busy, { dataIndex: 0, value: [0, 4, 7] })).toBe(
     '/reports/orders?period=week&weekday=5&hour=18',

@@ -13,7 +13,7 @@ export interface ChartTheme {
   /** The colour of the comparison series. */
   before: string
   target: string
-  /** From least to most, with growing contrast to the background, so that they work in greyscale. */
+  /** Ordered from lowest to highest with increasing contrast against the background, so that they work in greyscale. */
   steps: readonly string[]
   none: string
   font: string
@@ -37,7 +37,7 @@ export function readLook(): ChartTheme {
   }
 }
 
-/** The chart look, updated whenever the theme changes. */
+/** The chart style, updated whenever the theme changes. */
 export function useLook(): ChartTheme {
   const [look, setLook] = useState(readLook)
   useEffect(() => {

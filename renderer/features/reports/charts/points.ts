@@ -10,21 +10,21 @@ import { labelsOf } from './labels'
 /** One bar, or one point of a line. */
 export interface ChartPoint {
   label: string
-  /** Null: not known yet. */
+  /** Null if not yet known. */
   value: number | null
   /** The value in the comparison series. */
   before?: number | null
   /** The total that the value is a part of. */
   whole?: number
-  /** What the venue wants the value to be. */
+  /** The venue's target for the value. */
   target?: number
-  /** A further line of the tooltip. */
+  /** An extra line for the tooltip. */
   note?: string
-  /** The address that a click opens. */
+  /** The URL that a click opens. */
   href?: string | undefined
 }
 
-/** The points of a chart, in the order of the rows unless its plan says otherwise. */
+/** A chart's points, in row order unless its `plan` specifies otherwise. */
 export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] {
   const { name, plan, rows, before, told } = source
   const by = plan.by.map(key => columnOf(name, key))
@@ -86,11 +86,11 @@ export interface ChartSource {
   rows: readonly ReportRow[]
   /** The rows of the same report for the compared period or event. */
   before?: readonly ReportRow[] | undefined
-  /** Says of a row that it is cancelled, closed or a draft. */
+  /** Returns a label if a row is cancelled, closed or a draft. */
   markOf?(row: ReportRow): string | undefined
   /** The last day shown. */
   until: string
   told: ValueFormatContext
-  /** Where a row leads, as an address. */
+  /** The URL that a row links to. */
   hrefOf?: ((row: ReportRow) => string | undefined) | undefined
 }

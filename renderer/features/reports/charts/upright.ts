@@ -9,7 +9,7 @@ const labelsAroundAnchor = 6
 export function uprightOption({ as, points, text, most, anchor }: Points, look: ChartTheme): EChartsOption {
   const now = points.map(({ value }) => value)
   const step = Math.ceil(points.length / labelsAroundAnchor)
-  // Without any figure the axis would count in fractions, which all read as zero.
+  // With no data, the axis would use fractional ticks that all display as zero.
   const isFlat = !most && points.every(({ value, before, target }) => !value && !before && !target)
   return {
     grid: {

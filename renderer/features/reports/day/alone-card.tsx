@@ -12,7 +12,7 @@ import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-venue'
 import type { ReconciliationDay } from './figures'
 
-/** The refunds and the cash that cashiers gave out without a supervisor. A manager approves each. */
+/** Refunds and cash payouts that cashiers made without a supervisor, each for a manager to approve. */
 export function AloneCard({
   day,
   people,

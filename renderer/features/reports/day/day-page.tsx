@@ -31,14 +31,14 @@ import { useDay } from './use-day'
 import { useUsualDay } from './use-usual-day'
 import { Verdict } from './verdict'
 
-/** A manager who comes back from a shift or an order within an hour finds the day that she was checking. */
+/** Remembers the day being checked, in case the manager returns from a shift or an order within an hour. */
 let lastChosen = { day: '', untilMs: 0 }
 
-/** One business day of the whole house: whether it was right, and everything that a manager signs for. */
+/** The venue's daily reconciliation: whether the business day balances, and everything that a manager must sign off. */
 export function DayPage() {
   const { usual, until } = useUsualDay()
   const drawers = useDrawers()
-  // A day with a shift is worth showing without any sale, also once that shift is closed.
+  // A day with a shift is worth showing even without sales, including after that shift is closed.
   const [hasShift, setHasShift] = useState(false)
   if (!hasShift && drawers?.drawers.some(({ number, shift }) => number !== safe && shift?.day === until))
     setHasShift(true)
@@ -103,7 +103,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
           {text.print}
         </Button>
       </ReportHead>
-      {/* On paper these are blocks: Chromium prints the rows of a grid over each other after a page break. */}
+      {/* Use block layout for printing, because Chromium overlaps grid rows after a page break. */}
       <div className="order-3 grid grid-cols-1 gap-3 print:block print:space-y-3">
         <FailureCallout state={state} />
         {day && (
@@ -129,7 +129,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
   )
 }
 
-/** The paper waits for the figures, so that it has the bank bag or the approval that was just made. */
+/** Printing waits for the figures, so that it includes a bank bag or approval that was just recorded. */
 function usePrintWhen(isReady: boolean): () => void {
   const [isWanted, setWanted] = useState(false)
   useEffect(() => {

@@ -8,39 +8,39 @@ import { type Shift, safe } from '#shared/drawers/shift'
 import { sinceClosing, type TillTakings } from '#shared/drawers/since-closing'
 import { sum } from '#shared/orders/worth'
 
-/** Everything that the page knows of one business day. `taken` is in `currency`. */
+/** All the page's data for one business day. `taken` is in `currency`. */
 export interface ReconciliationDay {
   day: string
   isOver: boolean
   currency: string
-  /** Of the trays' shifts that began on this day, and of the safe if it was counted on it. */
+  /** The closings of tray shifts that began on this day, and of the safe if it was counted on this day. */
   closings: readonly Closing[]
-  /** The ends of day of the card terminals that the tills drive. */
-  /** By id. */
+  /** The end-of-day settlements of the integrated card terminals. */
+  /** Keyed by id. */
   tillNames?: Record<string, string> | undefined
   cardDays?: readonly CardDay[] | undefined
   /** Each card payment and refund in `taken`, with its time. */
   cardPayments?: readonly { terminalId: string; at: string; amountMinor: number }[]
-  /** The trays' shifts of this day and of earlier ones that nobody has closed. */
+  /** Tray shifts from this day or earlier that are still open. */
   unclosed: readonly Shift[]
   movements: readonly Movement[]
   taken: readonly TillTakings[]
-  /** What cashiers did without a supervisor. */
+  /** Actions that cashiers performed without a supervisor. */
   alone?: readonly DoneAlone[] | undefined
-  /** What customers were still to get back at its end. */
+  /** Refunds still due to customers at the end of the day. */
   dueMinor?: number
-  /** The numbers of this till's orders whose card payment has no answer yet. */
+  /** The numbers of this till's orders whose card payment is still pending. */
   openCards?: readonly string[]
-  /** What a restore has left open that may concern this day. */
+  /** Unresolved issues from a restore that may affect this day. */
   leftOpen?: LeftOpen
-  /** What the books say is in the safe, and the difference that a count of it found on this day. */
+  /** The safe's expected balance, and any difference found by a count on this day. */
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
 
-/** A row of 0 counts too: as much was paid out as was taken. */
+/** Includes rows that total 0, where the payouts equalled the takings. */
 export const withoutShift = ({ taken }: ReconciliationDay): TillTakings[] => taken.filter(({ shift }) => shift === undefined)
 
-/** Cash whose shift is neither open nor closed: a restore has lost it. */
+/** Cash belonging to a shift that is neither open nor closed, because the shift was lost in a restore. */
 export function strayCashOf({ taken, closings, unclosed, currency }: ReconciliationDay): LeftOpen['strayCash'] {
   const known = new Set([...unclosed, ...closings.map(({ shift }) => shift)].map(({ number }) => number))
   const cash = taken.filter(({ method }) => method === 'cash')
@@ -50,14 +50,14 @@ export function strayCashOf({ taken, closings, unclosed, currency }: Reconciliat
     .filter(({ amountMinor }) => amountMinor !== 0)
 }
 
-/** The difference that a count of the safe found on this day, less the day's corrections of it. */
+/** The difference found by counting the safe on this day, less the day's corrections to it. */
 export function safeDifferenceOf({ safe: { differenceMinor }, movements }: ReconciliationDay) {
   const corrections = differenceMinor === 0 ? [] : movements.filter(movement => movement.corrects?.drawer === safe)
   const correctedMinor = sum(corrections.map(correction => endsOf(correction).safeMinor ?? 0))
   return { correctedMinor, leftMinor: differenceMinor + correctedMinor }
 }
 
-/** The currencies in which a count found more or less than was expected, less what has been corrected since. */
+/** The count difference for each currency that has one, net of later corrections. */
 export const differencesOf = (closing: Closing, day: ReconciliationDay) =>
   closing.report.sections
     .map(section => ({
@@ -69,7 +69,10 @@ export const differencesOf = (closing: Closing, day: ReconciliationDay) =>
     }))
     .filter(({ minor }) => minor !== 0)
 
-/** A till's card payments of the day. `machineMinor` is its machine's total at the last count, plus those of its ends of day. */
+/**
+ * A till's card payments for the day. `machineMinor` is its card machine's total at the last count, plus its end-of-day
+ * settlements.
+ */
 export interface Cards {
   terminalId: string
   till: string
@@ -77,11 +80,11 @@ export interface Cards {
   machineMinor?: number
   /** The part of `amountMinor` that came after the count, and so is not in `machineMinor`. */
   laterMinor?: number
-  /** The machine had this much more, which a second till took with it. */
+  /** The additional amount on the machine that was taken through a second till. */
   elsewhereMinor?: number | undefined
 }
 
-/** How much more a machine had than the orders up to its count. */
+/** The amount by which a machine's total exceeded the orders up to its count. */
 export const machineDifferenceOf = ({ amountMinor, machineMinor, laterMinor = 0 }: Cards) =>
   machineMinor === undefined ? undefined : machineMinor - (amountMinor - laterMinor)
 
@@ -111,7 +114,7 @@ export function cardsByTill({
       const later = cardPayments.filter(
         cardPayment => cardPayment.terminalId === terminalId && Date.parse(cardPayment.at) > Date.parse(at),
       )
-      // The machine may have had at the count what the till was told only afterwards.
+      // The machine's total at the count may include payments that the till only recorded afterwards.
       const laterMinor = machineMinor === known.amountMinor ? 0 : amountOf(later)
       tills.set(terminalId, { ...known, machineMinor, laterMinor, elsewhereMinor })
     }
@@ -123,7 +126,7 @@ export function cardsByTill({
   return [...tills.values()]
 }
 
-/** What each tray's last shift of the day left in it, by the tray's number. A tray that is in use again has no float. */
+/** The cash left in each tray by its last shift of the day, by tray number. Trays that are back in use are excluded. */
 export function floatsLeft({ closings, unclosed, currency }: ReconciliationDay): [drawer: number, minor: number][] {
   const trays = inOrderOfClosing(closings).filter(
     ({ shift }) => shift.drawer !== safe && unclosed.every(({ drawer }) => drawer !== shift.drawer),
@@ -134,7 +137,7 @@ export function floatsLeft({ closings, unclosed, currency }: ReconciliationDay):
 
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
 
-/** The money that the day brought, what gift cards paid beside it, and the cash differences of its closed trays and of the safe. */
+/** The day's money received, the amount paid by gift card, and the cash differences of the closed trays and the safe. */
 export function totalsOf(day: ReconciliationDay) {
   const { taken, closings, currency } = day
   const by = (method: string) => amountOf(taken.filter(entry => entry.method === method))
@@ -152,7 +155,7 @@ export function totalsOf(day: ReconciliationDay) {
   }
 }
 
-/** What a movement adds to its tray and to the safe; undefined where it does not touch one. */
+/** A movement's effect on its tray and on the safe. Each is undefined if it is unaffected. */
 export function endsOf({ kind, from, to, amountMinor }: Movement): {
   trayMinor: number | undefined
   safeMinor: number | undefined
@@ -162,7 +165,7 @@ export function endsOf({ kind, from, to, amountMinor }: Movement): {
     return touches(to) ? amountMinor : touches(from) ? -amountMinor : undefined
   }
   const safeMinor = at(true)
-  // A float and takings lie in a tray that is between shifts.
+  // Floats and takings move while the tray is between shifts.
   const isBetween = kind === 'float' || kind === 'takings'
   return { safeMinor, trayMinor: isBetween ? -(safeMinor ?? 0) : at(false) }
 }

@@ -46,7 +46,7 @@ const day = (overrides: Partial<ReconciliationDay>): ReconciliationDay => ({
 })
 const found = (overrides: Partial<ReconciliationDay>) => findingsOf(day(overrides))
 
-it('calls a day right once its shifts add up and are approved', () => {
+it('reports a day as balanced once its shifts add up and are approved', () => {
   expect(found({ closings: [closing()] })).toEqual([{ is: 'unapproved', of: 1 }])
   expect(found({ taken: [inCash, byCard, taken('transfer', 9_00, { shift: undefined })] })).toEqual([
     { is: 'right' },
@@ -54,7 +54,7 @@ it('calls a day right once its shifts add up and are approved', () => {
   expect(found({ closings: [], taken: [] })).toEqual([{ is: 'empty' }])
 })
 
-it('names a difference in cash, also after it was approved', () => {
+it('reports a cash difference, even after approval', () => {
   expect(found({ closings: [closing({ cash: 135_00 })] })[0]).toMatchObject({
     is: 'difference',
     of: 7,
@@ -65,7 +65,7 @@ it('names a difference in cash, also after it was approved', () => {
   ])
 })
 
-it('blames no cashier for a shift that comes from a backup', () => {
+it('does not blame the cashier for a shift restored from a backup', () => {
   const restoredWithout = ['T01']
   expect(found({ unclosed: [shift({ restoredWithout })] })).toMatchObject([{ is: 'reopened', of: 1 }])
   const short = closing({ cash: 120_00 })
@@ -76,30 +76,30 @@ it('blames no cashier for a shift that comes from a backup', () => {
   ])
 })
 
-it('explains a difference by what an absent till has brought back since the closing', () => {
+it('explains a difference by the sales recovered from an absent till since the closing', () => {
   const over = closing({ cash: 198_00, approved })
   const closings = [{ ...over, shift: { ...over.shift, restoredWithout: ['T02'] } }]
   const back = { closings, taken: [inCash, byCard, taken('cash', 58_00), taken('gift', 5_00)] }
   expect(found(back)).toEqual([{ is: 'right' }, { is: 'recovered', of: 7, minor: 63_00 }])
   expect(totalsOf(day(back)).differenceMinor).toBe(0)
-  // Somebody had corrected it before the till came back.
+  // The difference had been corrected before the till came back.
   const movements = [
     { kind: 'correction-out', amountMinor: 58_00, currency: 'EUR', corrects: shift() },
   ] as never
   expect(totalsOf(day({ ...back, movements })).differenceMinor).toBe(-58_00)
 })
 
-it('counts an incomplete shift among those that are still to be closed', () => {
+it('counts an incomplete shift as still to be closed', () => {
   const unclosed = [shift({ restoredWithout: ['T01'] }), shift({ drawer: 4 })]
   expect(found({ unclosed, isOver: false })).toContainEqual({ is: 'going', of: 2 })
 })
 
-it('names a difference in the safe on the day of its count', () => {
+it('reports a difference in the safe on the day it was counted', () => {
   const safe = { atEndMinor: 0, nowMinor: 0, differenceMinor: -50_00 }
   expect(found({ safe })).toEqual([{ is: 'safe', minor: -50_00 }])
 })
 
-it('puts a shift that nobody closed first, even a week later, but lets today’s go on', () => {
+it('lists an unclosed shift first, even a week later, but treats today’s as in progress', () => {
   const unclosed = [shift({ drawer: 3, day: '2026-11-13' }), shift({ drawer: 4 })]
   expect(found({ unclosed, isOver: false })).toEqual([
     { is: 'unclosed', of: 3, day: '2026-11-13' },
@@ -108,14 +108,14 @@ it('puts a shift that nobody closed first, even a week later, but lets today’s
   expect(found({ unclosed }).map(({ is }) => is)).toEqual(['unclosed', 'unclosed'])
 })
 
-it('compares a card machine with all cards of its till, also those without a shift', () => {
+it('compares a card machine with all of its till’s card payments, including those outside a shift', () => {
   const byTelephone = taken('card', 10_00, { shift: undefined })
   expect(found({ taken: [inCash, byCard, byTelephone] })).toEqual([
     { is: 'machine', of: 'Foyer', minor: -10_00 },
   ])
 })
 
-it('compares a card machine with the orders up to its count, and names what came later', () => {
+it('compares a card machine with the orders up to its count, and reports later payments separately', () => {
   const cardPayments = [
     { terminalId: 'T01', at: '2026-11-20T20:00:00.000Z', amountMinor: 25_00 },
     { terminalId: 'T01', at: '2026-11-20T21:00:00.500Z', amountMinor: -9_00 },
@@ -126,11 +126,11 @@ it('compares a card machine with the orders up to its count, and names what came
   const later = { is: 'afterCount', of: 'Foyer', minor: -9_00 }
   expect(countedAs(25_00)).toEqual([{ is: 'right' }, later])
   expect(countedAs(27_00)).toEqual([{ is: 'machine', of: 'Foyer', minor: 2_00 }, later])
-  // The machine made the refund before the count, and the till was told afterwards.
+  // The machine made the refund before the count, but the till recorded it afterwards.
   expect(countedAs(16_00)).toEqual([{ is: 'right' }])
 })
 
-it('compares the ends of day of a driven terminal with the cards of its till', () => {
+it('compares an integrated card terminal’s end-of-day totals with its till’s card payments', () => {
   const end = { day: '2026-11-20', terminalId: 'T02', deviceId: '1', at: '', by: 'mia', currency: 'EUR' }
   const cardDays = [10_00, 5_00].map(minor => ({ ...end, tillMinor: minor, totalMinor: minor }))
   const there = taken('card', 18_00, { shift: undefined, terminalId: 'T02', till: 'Door' })
@@ -139,9 +139,9 @@ it('compares the ends of day of a driven terminal with the cards of its till', (
   ])
 })
 
-it('tells a Z report that disagrees with its orders from a payment that was rebooked later', () => {
+it('distinguishes a Z report that disagrees with its orders from a payment that was corrected later', () => {
   expect(found({ taken: [byCard] })).toEqual([{ is: 'disagrees', of: 7, minor: -40_00 }])
-  // The cash sale of 40.00 was paid by card, so the count found it missing.
+  // The 40.00 sale recorded as cash was paid by card, so the count was short.
   const rebooked = {
     closings: [closing({ cash: 100_00, machine: 65_00, approved })],
     taken: [taken('card', 65_00)],
@@ -150,7 +150,7 @@ it('tells a Z report that disagrees with its orders from a payment that was rebo
   expect(totalsOf(day(rebooked)).differenceMinor).toBe(0)
 })
 
-it('does not call a day right whose cash nobody counted', () => {
+it('does not report a day as balanced if its cash was not counted', () => {
   const loose = taken('cash', 12_00, { shift: undefined })
   expect(found({ closings: [], taken: [loose] })).toEqual([{ is: 'uncounted', minor: 12_00 }])
 })
@@ -161,15 +161,15 @@ it('takes tomorrow’s float from a tray’s last shift', () => {
   ])
 })
 
-it('names no float for a tray that is in use again', () => {
+it('reports no float for a tray that is back in use', () => {
   expect(floatsLeft(day({ unclosed: [shift({ number: 3 })] }))).toEqual([])
 })
 
-it('does not call a day right while a card payment waits', () => {
+it('does not report a day as balanced while a card payment is pending', () => {
   expect(found({ openCards: ['T01-000007'] })).toEqual([{ is: 'card', of: 'T01-000007' }])
 })
 
-it('names a correction, and what it leaves of the difference', () => {
+it('reports a correction and the remaining difference', () => {
   const movement = {
     kind: 'correction-in',
     amountMinor: 3_00,
@@ -185,13 +185,13 @@ it('names a correction, and what it leaves of the difference', () => {
   ])
 })
 
-it('does not call a day right whose cash without a shift went in and out in equal sums', () => {
+it('does not report a day as balanced if cash handled outside a shift nets to zero', () => {
   expect(found({ closings: [], taken: [taken('cash', 0, { shift: undefined })] })).toMatchObject([
     { is: 'balanced' },
   ])
 })
 
-it('counts the safe’s difference in the total, until it is corrected', () => {
+it('includes the safe’s difference in the total until it is corrected', () => {
   const safe = { atEndMinor: 0, nowMinor: 0, differenceMinor: -10_00 }
   expect(totalsOf(day({ safe })).differenceMinor).toBe(-10_00)
   const corrects = shift({ number: 1, drawer: 0 })
@@ -200,14 +200,14 @@ it('counts the safe’s difference in the total, until it is corrected', () => {
   expect(found({ safe, movements })).toEqual([{ is: 'right' }, { is: 'safeCorrected', minor: 10_00 }])
 })
 
-it('does not say that everything adds up beside an approved difference', () => {
+it('does not claim that everything adds up when there is an approved difference', () => {
   const other = closing({ z: 8, shift: shift({ number: 3, counts: [] }), report: { sections: [] } })
   const closings = [closing({ cash: 135_00, approved }), other]
   expect(found({ closings }).map(({ is }) => is)).toEqual(['waiting', 'accepted'])
 })
 
-it('warns when rebooking has raised the difference of an approved shift', () => {
-  // The card sale of 25.00 is now booked as cash, which the count did not find.
+it('warns when a payment correction has increased an approved shift’s difference', () => {
+  // The 25.00 card sale is now recorded as cash, which the count did not find.
   const closings = [closing({ approved })]
   expect(found({ closings, taken: [taken('cash', 65_00)] })[0]).toMatchObject({
     is: 'raised',
@@ -216,12 +216,12 @@ it('warns when rebooking has raised the difference of an approved shift', () => 
   })
 })
 
-it('warns when a correction after the approval has raised the difference', () => {
+it('warns when a correction made after approval has increased the difference', () => {
   const out = { kind: 'correction-out', amountMinor: 3_00, currency: 'EUR', corrects: shift() }
   const foundWith = (at: string) => found({ movements: [{ ...out, at }] as never })[0]
   expect(foundWith('2026-11-21T08:00:00Z')).toMatchObject({ is: 'accepted', minor: -3_00 })
   expect(foundWith('2026-11-21T10:00:00Z')).toMatchObject({ is: 'raised', minor: -3_00 })
-  // Also where a rebooking has explained a larger difference.
+  // This also applies when a payment correction has explained a larger difference.
   const rebooked = { closings: [closing({ cash: 100_00, approved })], taken: [taken('card', 65_00)] }
   const movements = [{ ...out, at: '2026-11-21T10:00:00Z' }] as never
   expect(found({ ...rebooked, movements })[0]).toMatchObject({ is: 'raised', minor: -3_00 })
@@ -235,7 +235,7 @@ it.each([
   { skippedMovements: [{ from: 2, to: 3 }] },
   { lostTills: ['T01'] },
   { strayCash: [{ shift: 3, amountMinor: 60_00, currency: 'EUR' }] },
-])('does not say that everything adds up after a restore has left %j', open => {
+])('does not claim that everything adds up when a restore has left %j unresolved', open => {
   const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [], strayCash: [], ...open }
   expect(found({ leftOpen })).toEqual([])
   expect(found({ leftOpen, closings: [closing()] })).toEqual([{ is: 'waiting', of: 1 }])
@@ -248,7 +248,7 @@ it('finds cash whose shift is neither open nor closed', () => {
   ])
 })
 
-it('does not call cash uncounted that a drawer has taken in', () => {
+it('does not report cash as uncounted once it has been posted to a drawer', () => {
   const movements = [
     { takenAt: 'T01', currency: 'EUR', amountMinor: 9_00, to: shift() },
   ] as unknown as ReconciliationDay['movements']
@@ -258,13 +258,13 @@ it('does not call cash uncounted that a drawer has taken in', () => {
   expect(withLoose(12_00)).toEqual([{ is: 'uncounted', minor: 3_00 }])
 })
 
-it('finds no difference at a card terminal that has served at two tills', () => {
+it('finds no difference for a card terminal that was used at two tills', () => {
   const own = closing({ approved, machine: 55_00 })
   for (const count of own.shift.counts) count.cardsElsewhere = { T01: { till: 'T02', amountMinor: 30_00 } }
   expect(found({ closings: [own] })).toEqual([{ is: 'right' }, { is: 'carried', of: 'Foyer', minor: 30_00 }])
 })
 
-it('does not count what a gift card paid or an agency refunded as money received', () => {
+it('does not count gift card payments or agency refunds as money received', () => {
   const totals = totalsOf(
     day({ taken: [taken('cash', 50_00), taken('gift', 44_00), taken('agency', -18_00)] }),
   )

@@ -12,7 +12,7 @@ import {
   withoutShift,
 } from './figures'
 
-/** The things that can be said of a day, the most urgent first, each with how bad it is. */
+/** The possible findings for a day and their severity, most urgent first. */
 export const tones = {
   unclosed: 'danger',
   disagrees: 'danger',
@@ -42,20 +42,20 @@ export const tones = {
   empty: 'ok',
 } as const
 
-/** `of` is the number of a drawer, the number of a Z report, a count of shifts, a till's name, or an order's number. */
+/** `of` is a drawer number, a Z report number, a count of shifts, a till name or an order number. */
 export interface ReconciliationFinding {
   is: keyof typeof tones
   of?: number | string
   minor?: number
   currency?: string
-  /** For a shift of an earlier day. */
+  /** Set for a shift from an earlier day. */
   day?: string
 }
 
 const explanations: ReconciliationFinding['is'][] = ['recovered', 'rebooked', 'corrected', 'safeCorrected']
 const urgency = Object.keys(tones)
 
-/** Whether a day was right. The first finding is the answer, unless a restore has left something open. */
+/** Checks whether a day balances. The first finding is the verdict, unless a restore has left unresolved issues. */
 export function findingsOf(day: ReconciliationDay): ReconciliationFinding[] {
   const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
   const { correctedMinor, leftMinor } = safeDifferenceOf(day)
@@ -91,14 +91,15 @@ function ofOpenShifts({ unclosed, day, isOver }: ReconciliationDay): Reconciliat
 
 function ofClosings(day: ReconciliationDay): ReconciliationFinding[] {
   const found = day.closings.flatMap(closing => {
-    // The safe has findings of its own.
+    // The safe has its own findings.
     if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
     const { correctedMinor, rebookedMinor, recoveredMinor, disagreesMinor, leftMinor } = sinceClosing(
       closing,
       day,
     )
-    // The manager has not seen corrections made after the approval. Rebookings have no time here, so any may be later.
+    // The manager has not seen corrections made after the approval. Payment corrections have no timestamp here, so any of
+    // them may be later.
     const before = day.movements.filter(({ at }) => approved && Date.parse(at) <= Date.parse(approved.at))
     const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor
     const isRaised = Math.abs(leftMinor) > Math.min(Math.abs(seenMinor), Math.abs(seenMinor - rebookedMinor))

@@ -4,7 +4,7 @@ import { moneyText } from '../rules/value-text'
 
 const text = dayPageText.shifts
 
-/** For a shift that was counted again: its cash at each count, and every other figure that changed. */
+/** For a recounted shift, lists the cash at each count and any other figure that changed. */
 export function recountsOf({ counts, currency }: Pick<Shift, 'counts' | 'currency'>): string[] {
   if (counts.length < 2) return []
   const others = counts.map(count => otherFigures(count, currency))

@@ -27,7 +27,10 @@ interface SafeProps {
   onMoved(): void
 }
 
-/** Where the cash is after the day, and the bag for the bank. A bag leaves the safe now, so past days offer none. */
+/**
+ * Shows where the cash is at the end of the day, and offers a bank bag. A bag leaves the safe immediately, so it is not
+ * offered for past days.
+ */
 export function SafeCard(props: SafeProps) {
   const { day } = props
   const { atEndMinor, nowMinor } = day.safe

@@ -27,7 +27,7 @@ interface ShiftRow {
   closing?: Closing
 }
 
-/** A shift, what came back after its closing, the money without one, or the total. */
+/** A table row: a shift, sales recovered after its closing, money taken outside a shift, or the total. */
 interface ShiftTableLine {
   key: string
   name: ReactNode
@@ -37,7 +37,7 @@ interface ShiftTableLine {
   status?: ReactNode
 }
 
-/** Counted cash has no total, since one float is counted in shift after shift. */
+/** Counted cash has no total, since the same float is counted again in each shift. */
 function totalOf(lines: readonly ShiftTableLine[]): ShiftTableLine {
   const differences = lines.flatMap(line => line.offMinor ?? [])
   return {
@@ -48,7 +48,7 @@ function totalOf(lines: readonly ShiftTableLine[]): ShiftTableLine {
   }
 }
 
-/** The day's shifts with their counts. Alt+A approves the first that waits. */
+/** The day's shifts with their counts. Alt+A approves the first one awaiting approval. */
 export function ShiftsCard(props: { day: ReconciliationDay; people: Record<string, string>; onApproved(): void }) {
   const { day, people, onApproved } = props
   const { currency, closings, unclosed, taken } = day
@@ -139,7 +139,7 @@ function Named({ shift, closing, cashier }: ShiftRow & { cashier: string }) {
   )
 }
 
-/** What a supervisor looks for in a shift: counts that were done again, spot checks, voids, and openings without a sale. */
+/** The events in a shift that a supervisor should check: recounts, spot checks, voids and no-sale drawer openings. */
 function noticed({ shift: { counts, spotCounts = [], currency }, closing }: ShiftRow): string[] {
   const money = (minor = 0) => moneyText(minor, currency)
   const { voids } = (closing && sectionOf(closing, currency)) ?? {}

@@ -25,7 +25,7 @@ const till = {
   cell: (row: { till: string }) => row.till,
 }
 
-/** Each till's card payments beside the total of its machine. */
+/** Each till's card payments beside its card machine's total. */
 export function CardsCard({ day }: { day: ReconciliationDay }) {
   const { currency } = day
   return (
@@ -67,7 +67,7 @@ function TillWithTerminal({
   )
 }
 
-/** The money that is in no Z report. */
+/** The money that is not in any Z report. */
 export function WithoutShiftCard({ day }: { day: ReconciliationDay }) {
   return (
     <TableCard<TillTakings>
@@ -84,7 +84,7 @@ export function WithoutShiftCard({ day }: { day: ReconciliationDay }) {
   )
 }
 
-/** The corrected Z report may be of any day, so it is read. */
+/** The corrected Z report may be from any day, so it has to be fetched. */
 async function reversalWarning({ corrects, amountMinor, currency }: Movement) {
   const closing = corrects && (await terminal.drawers.closing({ shift: markOf(corrects) }))
   return closing?.approved && text.movements.doubt(closing.z, moneyText(amountMinor, currency))
@@ -116,7 +116,7 @@ export function MovementsCard({
     ]
       .filter(Boolean)
       .join(' · ')
-  // A tray's movement can be taken back until its shift is closed.
+  // A tray's movement can be reversed until its shift is closed.
   const isOpen = ({ drawer, from, to }: Movement) =>
     drawer === safe || day.unclosed.some(({ number }) => number === from?.number || number === to?.number)
   const reverse = (row: Movement) =>

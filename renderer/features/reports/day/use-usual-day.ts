@@ -1,10 +1,10 @@
 import { daysOf, placeInDay } from '../rules/days'
 import { useTelling, useVenueMoment } from '../use-venue'
 
-/** In this many hours after a business day begins, a manager is still closing the day before. */
+/** For this many hours into a business day, a manager is assumed to be closing the previous day. */
 const morningHours = 8
 
-/** The business day that a manager is closing now: as a period, and as a date. */
+/** The business day that a manager is currently closing, as both a period and a date. */
 export function useUsualDay() {
   const { day: today, hour } = useVenueMoment()
   const usual = placeInDay(hour, useTelling()) < morningHours ? 'yesterday' : 'today'

@@ -8,7 +8,7 @@ import { dayText, moneyText } from '../rules/value-text'
 import type { ReconciliationDay } from './figures'
 import { type ReconciliationFinding, findingsOf, tones } from './findings'
 
-/** What a restore has left open comes first, since every figure of the day depends on it. */
+/** Unresolved issues from a restore come first, since they affect all of the day's figures. */
 export function Verdict({ day }: { day: ReconciliationDay }) {
   const status = statusOf(day.leftOpen)
   return (
@@ -23,7 +23,7 @@ export function Verdict({ day }: { day: ReconciliationDay }) {
   )
 }
 
-/** One sentence says whether the day was right, and the next what to do. Further findings stand below. */
+/** States whether the day balances and what to do next. Any further findings are listed below. */
 function Findings({ day, isComplete }: { day: ReconciliationDay; isComplete: boolean }) {
   const [first, ...others] = findingsOf(day)
   if (!first) return null
@@ -35,7 +35,7 @@ function Findings({ day, isComplete }: { day: ReconciliationDay; isComplete: boo
       day: dayText(ofShift),
     })
   const isReassuring = !isComplete && tones[first.is] === 'ok'
-  // Beside a fault, "all adds up" would be wrong, and the table shows what waits for approval.
+  // "All adds up" would be wrong next to a problem, and the table already shows pending approvals.
   const more = others.filter(({ is }) => is !== 'unapproved').map(said)
   return (
     <Callout tone={isReassuring ? 'warn' : tones[first.is]} title={said(first)}>

@@ -14,7 +14,7 @@ const told = {
 }
 const linesOf = (csv: string) => csv.replace('\uFEFF', '').trimEnd().split('\r\n')
 
-it('tells amounts as figures that can be added up, and times as the venue’s clock shows them', () => {
+it('writes amounts as plain numbers, and times in the venue’s time zone', () => {
   const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
   expect(linesOf(csvOf('by-event', [row], told))).toEqual([
     'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Due back (EUR),Net sales (EUR),House sold',
@@ -24,19 +24,19 @@ it('tells amounts as figures that can be added up, and times as the venue’s cl
 })
 
 it.each(['=1+1', '+49 30', '-2 for 1', '@home', '\tTab'])(
-  'hands a spreadsheet %j as a text, never as a formula',
+  'exports %j as text, never as a spreadsheet formula',
   name => {
     const [, line] = linesOf(csvOf('by-event-type', [[name, 1, 0, 0, 0, 0]], told))
     expect(line).toBe(`'${name},1,0.00,0.00,0.00,0.00`)
   },
 )
 
-it('keeps commas, quotes and lines of a name in its field', () => {
+it('keeps a name’s commas, quotes and line breaks within its field', () => {
   const [, line] = linesOf(csvOf('by-event-type', [['Song, "Dance"', 1, 0, 0, 0, 0]], told))
   expect(line).toBe('"Song, ""Dance""",1,0.00,0.00,0.00,0.00')
 })
 
-it('marks a cancelled date in a last column', () => {
+it('marks a cancelled date in an extra final column', () => {
   const rows = ['on', 'off'].map(id => [id, id, null, '', 1, 0, 0, 0, 0, 0])
   const csv = csvOf('by-event', rows, { ...told, isCancelled: ([id]) => id === 'off' })
   expect(
@@ -46,7 +46,7 @@ it('marks a cancelled date in a last column', () => {
   ).toEqual(['', 'Cancelled', ''])
 })
 
-it('names a file by question and days', () => {
+it('names the file after the report’s question and days', () => {
   const days = { from: '2026-11-14', until: '2026-11-20' }
   expect(fileNameOf({ name: 'by-event', days, readOn: '2026-11-21' }, 'csv')).toBe(
     'report-which-dates-earn-most_2026-11-14_2026-11-20.csv',
@@ -59,7 +59,7 @@ it('names a file by question and days', () => {
   )
 })
 
-it('writes semicolons, decimal commas and German days for a German venue', () => {
+it('writes semicolons, decimal commas and German dates for a German venue', () => {
   const row = [
     'ferry',
     'Fähre; spät',
@@ -79,7 +79,7 @@ it('writes semicolons, decimal commas and German days for a German venue', () =>
   ])
 })
 
-it('keeps a name that begins with = a text, in every column of every report, as CSV and as a sheet', () => {
+it('exports a name starting with = as text in every column of every report, in both CSV and spreadsheet formats', () => {
   for (const name of reportNames) {
     const rows = [columnsOf(name).map(({ kind }) => (kind === 'text' ? '=1+1' : null))]
     expect(csvOf(name, rows, told), name).not.toMatch(/(^|,)"?=/m)

@@ -5,7 +5,7 @@ import { columnsOf, type ReportName, type TableColumn, totalRow, valueInWords } 
 import type { ReportValue } from '#shared/reports/value'
 import type { ReportRow } from '../rules/table'
 
-/** A table as CSV: column names, rows and sums, with amounts without a currency sign. */
+/** A table as CSV, with column names, rows and totals. Amounts have no currency symbol. */
 export function csvOf(name: ReportName, rows: readonly ReportRow[], told: CsvContext): string {
   const text = told.books.exportText.tables
   const { columns, rows: values } = withCancelled(columnsOf(name), { ...told, name, rows })

@@ -45,17 +45,17 @@ import { workbookOf } from './workbook'
 
 export interface ExportMenuProps {
   page: ReportPage
-  /** Which of the page’s reports. */
+  /** The report to export. */
   name: ReportName
-  /** The report that names the whole page, where the page shows more than one. */
+  /** The report that gives the page its name, if the page shows more than one. */
   pageName?: ReportName
-  /** What the report covers, in words. */
+  /** A description of what the report covers. */
   when: string
   /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
   event?: string | undefined
   chart: ChartData | undefined
-  /** Of a chart that compares two performances. */
+  /** The legend for a chart that compares two performances. */
   legend?: ChartLegendProps | undefined
   told: ValueFormatContext
 }
@@ -63,10 +63,10 @@ export interface ExportMenuProps {
 const text = reportsText.out
 /** Waits for the menu to close, so that it is not printed. */
 const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
-/** The page draws nothing while its PDF is made, so the notice must be on the screen before. */
+/** The page cannot repaint while its PDF is generated, so the notice must be painted first. */
 const painted = () => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve)))
 
-/** Exports the page's report as a table, as a picture, or on paper. */
+/** Exports the page's report as a table or an image, or prints it. */
 export function ExportMenu(props: ExportMenuProps) {
   const { page, name, pageName = name, when, event, days, chart, legend, told } = props
   const [asked] = useAsked()
@@ -77,7 +77,7 @@ export function ExportMenu(props: ExportMenuProps) {
   const { sorted: rows } = useSorted(name, rowsOf(page, name), told)
   const venue = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
-  /** Tables are in the language of the venue's books, whatever the screen shows. */
+  /** Tables use the venue's accounting language, regardless of the screen's language. */
   const report = async () => {
     const books = await catalogueOf(booksLanguage)
     const markOf = marksIn(name, choices)
@@ -159,7 +159,7 @@ function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; 
   )
 }
 
-/** The report's filter in another language than the screen's. */
+/** Describes the report's filter in a language other than the screen's. */
 function subjectIn(
   books: ExportWords,
   asked: ReportSelection,

@@ -10,9 +10,9 @@ interface ReportFileDetails {
   name: ReportName
   /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
-  /** The event, and whatever else narrows the report. */
+  /** The event, and any other filters on the report. */
   event?: string | undefined
-  /** The day on which it was read. */
+  /** The day on which the report was run. */
   readOn: string
 }
 

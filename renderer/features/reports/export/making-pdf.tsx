@@ -2,7 +2,10 @@ import { Dialog } from '@base-ui/react/dialog'
 import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
 
-/** Covers the page while a PDF is made. A long report keeps the window busy, and a click must not act afterwards. */
+/**
+ * Covers the page while a PDF is generated. A long report blocks the window, and queued clicks must not take effect
+ * afterwards.
+ */
 export function MakingPdf() {
   return (
     <Dialog.Root open modal="trap-focus">

@@ -4,12 +4,12 @@ import type { ChartLegendProps } from '../charts/legend'
 import { type ChartTheme, readLook } from '../charts/look'
 import { optionOf } from '../charts/options'
 
-/** In pixels; drawn at double resolution, for slides and paper. */
+/** In pixels. Drawn at double resolution for slides and print. */
 const size = { width: 1_120, height: 560 }
 const headHeight = 72
 const margin = 24
 
-/** A chart as a picture that can be understood without the page it comes from. */
+/** Renders a chart as a self-contained image that makes sense without its page. */
 export function pictureOf(
   data: ChartData,
   title: string,
@@ -52,7 +52,7 @@ export function pictureOf(
   })
 }
 
-/** A line under the subtitle, with a square of each series' colour. */
+/** Draws a legend under the subtitle, with a colour swatch for each series. */
 function drawLegend(canvas: HTMLCanvasElement, legend: ChartLegendProps, look: ChartTheme): void {
   const pen = canvas.getContext('2d')
   if (!pen) return

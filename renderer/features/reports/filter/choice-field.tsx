@@ -7,15 +7,15 @@ import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
 
-/** How many choices are listed; typing finds the others. */
+/** The maximum number of choices listed. The rest can be found by typing. */
 const mostListed = 60
 const text = reportsText.filter
 
 interface FilterOption {
   id: string
-  /** In the field, once it is chosen. */
+  /** The text shown in the field once this choice is selected. */
   label: string
-  /** In the list, at the left and at the right. */
+  /** The text shown on the left and right in the list. */
   name: string
   when?: string
 }
@@ -30,13 +30,13 @@ interface ChoiceFieldProps {
   isShort?: boolean
 }
 
-/** Picks one of a long list, by typing. */
+/** A searchable picker for a long list. */
 export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceFieldProps) {
   const chosen = choices.find(choice => choice.id === id) ?? null
-  // What is being typed stays, even if the choices or the page's own choice arrive meanwhile.
+  // Keep the typed text even if the choices or the page's selection arrive while the user is typing.
   const [typed, setTyped] = useState<string>()
   const input = useRef<HTMLInputElement>(null)
-  // The next letter replaces the name that the field shows.
+  // Select the displayed name so that the next keystroke replaces it.
   useLayoutEffect(() => {
     if (chosen?.label && typed === undefined && document.activeElement === input.current)
       input.current?.select()

@@ -2,7 +2,7 @@ import { Select } from '../../../ui/select'
 import { reportsText } from '../../../ui/text/later'
 import { useAsked } from '../use-asked'
 
-/** Chooses the page's currency, in a venue that has more than one. */
+/** Selects the page's currency, if the venue has more than one. */
 export function CurrencyField({ currency, currencies }: { currency: string; currencies: readonly string[] }) {
   const [asked, ask] = useAsked()
   const codes = [...new Set(currencies)]

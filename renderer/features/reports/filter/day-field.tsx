@@ -12,7 +12,7 @@ export interface DayFieldProps {
   label: string
   /** `2026-11-20` */
   day: string
-  /** The first day of the period that this day ends. */
+  /** The first day of the period, if this field is its last day. */
   least?: string
   onDay(day: string): void
   onFocus?(): void
@@ -21,7 +21,10 @@ export interface DayFieldProps {
 const text = reportsText.filter.refused
 const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
-/** A day up to today. An entry that it cannot take leaves the page as it is; on Enter, on leaving or at the next action, it says why. */
+/**
+ * A field for a day no later than today. Invalid input leaves the page unchanged, and shows an error on Enter, on blur or
+ * at the next action.
+ */
 export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
   const { day: today } = useVenueMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()

@@ -10,7 +10,7 @@ export function EventField(props: {
   events: readonly EventChoice[]
   eventId: string | undefined
   onEvent(eventId: string | undefined): void
-  /** Shows only the dates, because the production stands beside the field. */
+  /** Shows only the dates, because the production is shown beside the field. */
   isShort?: boolean
 }) {
   const { events, eventId, onEvent, ...field } = props

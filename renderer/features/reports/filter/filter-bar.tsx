@@ -23,7 +23,7 @@ export interface FilterBarProps {
   today: string
   /** The page's currency. */
   currency: string | undefined
-  /** The page has no choice of production. */
+  /** The page has no production filter. */
   isOfVenue?: boolean | undefined
   children?: ReactNode
 }
@@ -31,7 +31,7 @@ export interface FilterBarProps {
 const text = reportsText.filter
 const all = ''
 
-/** Chooses the page's days, production, date and currency. Every choice is stored in the address. */
+/** Selects the page's days, production, date and currency. Every selection is stored in the URL. */
 export function FilterBar({
   asked,
   onAsk,
@@ -46,7 +46,7 @@ export function FilterBar({
   const { production } = chosenIn(choices, asked)
   const { eventType: _type, ...anyType } = asked
   const { productionId: _production, eventId: _event, priceKey: _price, ...anyProduction } = anyType
-  // A production has its own currency, and opens into its dates.
+  // Reset these, because a production has its own currency and is shown by date.
   const { currency: _currency, rows: _rows, ...anew } = anyProduction
   return (
     <fieldset className="flex min-h-8 max-w-full shrink-0 flex-wrap items-center gap-2 print:hidden">
@@ -105,7 +105,7 @@ export function FilterBar({
 const own = 'own'
 const keyOf = ({ from, until }: Days) => `${from}/${until}`
 
-/** A named period, a month, quarter or year that is over, or two days. */
+/** Selects a named period, a past month, quarter or year, or a custom date range. */
 export function PeriodField(props: { period: ReportPeriod; today: string; onPeriod(period: ReportPeriod): void }) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
@@ -115,7 +115,8 @@ export function PeriodField(props: { period: ReportPeriod; today: string; onPeri
     if (value === own) return daysOf(period === 'everything' ? 'today' : period, today)
     return namedPeriods.find(name => name === value) ?? listed.get(value) ?? period
   }
-  // A later first day pushes the last day along. That returns if `1 Dec` was only the beginning of `1 Dec 2025`.
+  // A later first day pushes the last day forward. The last day is restored if `1 Dec` turns out to be a partly typed `1
+  // Dec 2025`.
   const pushed = useRef<{ chosen: string; until: string }>(undefined)
   function beginOn(from: string, shown: Days) {
     const chosen = pushed.current?.until === shown.until ? pushed.current.chosen : shown.until
@@ -138,7 +139,7 @@ export function PeriodField(props: { period: ReportPeriod; today: string; onPeri
           onValue={value => onPeriod(periodOf(value))}
         />
       </div>
-      {/* After midnight, "today" is still the business day of the evening. */}
+      {/* After midnight, "today" still means the previous evening's business day. */}
       {(period === 'today' || period === 'yesterday') && (
         <span className="whitespace-nowrap pr-1 text-ink-soft">{daysText(daysOf(period, today))}</span>
       )}

@@ -8,7 +8,7 @@ import type { ReportSelection } from '../rules/asked'
 const text = reportsText.filter
 const all = ''
 
-/** Chooses one of the ticket types that coming events sell, by its name. */
+/** Selects one of the upcoming events' ticket types by name. */
 export function TicketField({ asked, onAsk }: { asked: ReportSelection; onAsk(asked: ReportSelection): void }) {
   const { ticket = all, ...anyTicket } = asked
   const { answer } = useRead(() => terminal.events.lists())

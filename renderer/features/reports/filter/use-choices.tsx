@@ -16,7 +16,7 @@ export interface ReportFilterChoices extends ProgrammeChoices {
 
 const Shared = createContext<ReportFilterChoices>({ events: [], productions: [], types: [], currencies: [] })
 
-/** What there is to choose from: the productions with their dates, their types, and the currencies. */
+/** The available filter choices: productions with their dates, event types and currencies. */
 export const useChoices = () => useContext(Shared)
 
 const readAll = async (today: string) => {
@@ -26,10 +26,13 @@ const readAll = async (today: string) => {
   return page
 }
 
-/** A page's own figures come first. */
+/** A delay that lets the page's own figures load first. */
 const afterPageMs = 1_500
 
-/** Keeps the choices from page to page, because five years of them take as long as a report. Each page renews them, and so does a date that goes off sale. */
+/**
+ * Caches the choices across pages, because five years of them take as long to load as a report. They are refreshed on
+ * each page change and when a date goes off sale.
+ */
 export function WithChoices({ children }: { children: ReactNode }) {
   const told = useTelling()
   const { day: today } = useVenueMoment()

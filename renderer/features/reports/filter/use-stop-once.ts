@@ -1,8 +1,8 @@
 import { useLayoutEffect } from 'react'
 
 /**
- * While `onStopped` is given, the next key with Alt or click on a button outside `field` does nothing but call it. So
- * nobody saves, prints or approves days that differ from those that they have just typed.
+ * While `onStopped` is set, the next Alt shortcut or button click outside `field` is cancelled and calls it instead. This
+ * stops the user from saving, printing or approving days other than those just typed.
  */
 export function useStopOnce(field: { current: Element | null }, onStopped: (() => void) | undefined): void {
   useLayoutEffect(() => {
@@ -16,7 +16,7 @@ export function useStopOnce(field: { current: Element | null }, onStopped: (() =
       event.altKey && !event.ctrlKey && event.key !== 'Alt' && stop(event)
     function onPress({ target }: PointerEvent) {
       if (!(target instanceof Element) || !target.closest('button') || field.current?.contains(target)) return
-      // The field loses the focus before the click comes, so this listener outlives the effect.
+      // The field loses the focus before the click fires, so this listener must outlive the effect.
       window.addEventListener('click', stop, { capture: true, once: true })
     }
     window.addEventListener('keydown', onKey, true)

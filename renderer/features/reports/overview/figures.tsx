@@ -16,18 +16,18 @@ export interface FiguresProps {
   now: ReportPage
   /** The reports for the comparison period. */
   earlier: ReportPage | undefined
-  /** The moment up to which both periods are compared, if the shown period is not over. */
+  /** The cut-off for comparing both periods, if the current period is still in progress. */
   upTo: DayAndHour | undefined
-  /** With `upTo`: the hours of each period's last day. */
+  /** If `upTo` is set, the hourly figures for each period's last day. */
   lastDays: Record<'now' | 'earlier', ReportPage | undefined>
   told: ValueFormatContext
 }
 
 const text = reportsText.figures
-/** Beside a longer amount all figures are set smaller, so that its cents fit. */
+/** If any amount is longer than this, all figures use a smaller font so that the cents fit. */
 const mostLetters = 10
 
-/** The main figures of money in and out, each with its context. */
+/** The headline figures for money in and out, each with its context. */
 export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
   const { gross, refunds, due, net, tickets, orders, reserved } = figuresOf(now)
   const money = (minor: number) => moneyText(minor, told.currency)
@@ -116,12 +116,12 @@ function Figure({ name, value, note, children }: FigureProps) {
   )
 }
 
-/** Beyond 999%, a percentage tells nobody anything. */
+/** A percentage above 999% is meaningless. */
 const mostShown = 9.99
 
 /**
- * The change from the earlier period: an arrow, a percentage and the earlier figure. While the period goes on, the
- * percentage is not about the large figure, so it names its hour instead.
+ * The change from the earlier period: an arrow, a percentage and the earlier figure. While the period is in progress, the
+ * percentage does not refer to the headline figure, so its cut-off hour is shown instead.
  */
 function Change(props: {
   now: number
@@ -131,7 +131,7 @@ function Change(props: {
 }) {
   const { now, before = 0, upTo } = props
   const share = changeOf(now, before)
-  // Until the hour of the first sale is over, "−100%" would stand under a figure that is not zero.
+  // Until the hour of the first sale has ended, "−100%" would appear under a non-zero figure.
   if (share === undefined || (upTo && now === 0)) return null
   const Arrow = share < 0 ? ArrowDown : ArrowUp
   return (

@@ -15,10 +15,10 @@ import { useVenueMoment } from '../use-venue'
 import type { OverviewFigures } from './use-overview'
 
 const text = reportsText.cards
-/** Pixels */
+/** In pixels. */
 const chartHeight = 152
 
-/** What kinds of event sell, and when the counter is busy. */
+/** Charts of sales by event type and of the counter's busy hours. */
 export function OverviewCharts({
   now,
   earlier,

@@ -24,7 +24,7 @@ import { useOverview, usual } from './use-overview'
 
 const { question, about } = booksText.reports.overview
 
-/** The venue at a glance: its sales against the period before and the target, its money, and its productions. */
+/** The venue at a glance: sales against the previous period and the target, money in and out, and productions. */
 export function Overview() {
   const [asked, ask] = useAsked(usual)
   const { period = usual } = asked

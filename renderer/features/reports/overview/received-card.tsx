@@ -14,7 +14,7 @@ import { figuresOf } from './figures'
 const text = reportsText.received
 const [net, spent] = [columnOf('received', 'net'), columnOf('received', 'spent')]
 
-/** The money that reached the drawers and the bank, by method. Spent gift cards stand below it. */
+/** The money received in the drawers and the bank, by payment method. Gift card redemptions are shown below. */
 export function ReceivedCard({ now, asked }: { now: ReportPage; asked: ReportSelection }) {
   const rows = rowsOf(now, 'received')
   const { beside } = figuresOf(now)

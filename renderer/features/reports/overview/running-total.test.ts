@@ -8,7 +8,7 @@ const days = { from: '2026-12-30', until: '2027-01-02' }
 const targets = { 'EUR 2026-12': 3_100, 'EUR 2027-01': 6_200, 'GBP 2026-12': 1 }
 const common = { now: { day: '2027-01-01', hour: 1 }, asked: {}, told }
 
-it('adds up days over the turn of the year, beside the earlier ones and each month’s target', () => {
+it('accumulates days across New Year, alongside the earlier period and each month’s target', () => {
   const { points } = runningTotal({
     ...common,
     days,
@@ -29,7 +29,7 @@ it('adds up days over the turn of the year, beside the earlier ones and each mon
   expect(points[1]?.href).toBe('/reports/orders?from=2026-12-31&until=2026-12-31')
 })
 
-it('adds up one day by the hour, past midnight and until now', () => {
+it('accumulates a single day by hour, past midnight and up to now', () => {
   const { points } = runningTotal({
     ...common,
     days: { from: '2027-01-01', until: '2027-01-01' },
@@ -41,11 +41,11 @@ it('adds up one day by the hour, past midnight and until now', () => {
   expect(points.slice(-6).map(({ value }) => value)).toEqual([0, 10, 15, 15, null, null])
 })
 
-it('has no target where one month lacks it in this currency', () => {
+it('has no target if any month lacks one in this currency', () => {
   expect(runningTarget(targets, 'GBP', days)).toEqual({ byDay: [], missingOn: '2027-01-01' })
 })
 
-it('ends the line of a longer month on its total', () => {
+it('ends a longer month’s line at its total', () => {
   const earlier = { days: { from: '2026-10-01', until: '2026-10-31' }, rows: [sold('2026-10-31', 7)] }
   const days = { from: '2026-11-01', until: '2026-11-30' }
   const { points } = runningTotal({ ...common, days, report: 'by-day', rows: [], earlier, target: [] })

@@ -6,23 +6,23 @@ import { type Days, eachDay, lengthOf, placeInDay, type DayAndHour } from '../ru
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 
-/** One day grows by the hour, and a longer period by the day. */
+/** A single day accumulates by hour, and a longer period by day. */
 export const stepsReportOf = (days: Days) => (lengthOf(days) === 1 ? 'by-time' : 'by-day')
 
 interface RunningTotalSource {
-  /** The days of the axis, which may reach beyond today. */
+  /** The days on the axis, which may extend beyond today. */
   days: Days
   report: 'by-time' | 'by-day'
   rows: readonly ReportRow[]
   earlier: { days: Days; rows: readonly ReportRow[] } | undefined
-  /** The running target of each day; empty without one. */
+  /** The cumulative target for each day. Empty if there is no target. */
   target: readonly number[]
   now: DayAndHour
   asked: ReportSelection
   told: ValueFormatContext
 }
 
-/** Net sales as they add up, beside the earlier period and the target. Each point leads to the orders that it added. */
+/** Cumulative net sales, alongside the earlier period and the target. Each point links to the orders that it added. */
 export function runningTotal(source: RunningTotalSource): Points {
   const { report, rows, earlier, asked, told } = source
   const { at } = columnOf(report, 'net')
@@ -51,7 +51,7 @@ export function runningTotal(source: RunningTotalSource): Points {
 }
 
 interface RunningTotalStep {
-  /** Its day or hour, and those that it is compared with. */
+  /** The step's day or hour, and the ones that it is compared with. */
   key: string | number
   keysBefore: (string | number)[]
   label: string
@@ -64,7 +64,7 @@ function daySteps({ days, earlier, target, now }: RunningTotalSource): RunningTo
   const before = earlier ? eachDay(earlier.days) : []
   return eachDay(days).map((day, n) => ({
     key: day,
-    // The last day takes the rest of a longer month, so that both lines end on their totals.
+    // The last day absorbs the extra days of a longer month, so that both lines end at their totals.
     keysBefore: before.slice(n, day === days.until ? undefined : n + 1),
     label: dayText(day),
     isToCome: day > now.day,

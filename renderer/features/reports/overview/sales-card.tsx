@@ -10,7 +10,7 @@ import type { OverviewFigures } from './use-overview'
 
 const text = reportsText.target
 
-/** The large chart, and how far the venue is from its target. */
+/** The main chart, and the venue's progress towards its target. */
 export function SalesCard({
   now,
   running,

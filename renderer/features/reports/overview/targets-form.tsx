@@ -23,7 +23,7 @@ interface TargetsProps {
   onChanged(): void
 }
 
-/** Opens the venue's targets, month by month. */
+/** Opens the form for the venue's monthly targets. */
 export function TargetsButton(props: TargetsProps) {
   const [isOpen, setOpen] = useState(false)
   const close = () => {
@@ -31,7 +31,7 @@ export function TargetsButton(props: TargetsProps) {
     props.onChanged()
   }
   return (
-    // A stray click must not throw twelve typed amounts away.
+    // A stray click must not discard twelve typed amounts.
     <Popover.Root
       open={isOpen}
       onOpenChange={(open, { reason }) => reason !== 'outside-press' && setOpen(open)}
@@ -68,7 +68,7 @@ function TargetsForm({ targets, currency, day, onChanged }: TargetsProps) {
       onChanged()
     },
   })
-  // A month that cannot be read stays in sight.
+  // A month with invalid input stays visible.
   const isStuck = unread(form.draft).length > 0
   return (
     <form noValidate onSubmit={form.submit} className="grid gap-3">

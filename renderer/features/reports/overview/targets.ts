@@ -2,8 +2,9 @@ import { type Targets, targetKey } from '#shared/reports/targets'
 import { type Days, eachDay, lengthOf, monthOf } from '../rules/days'
 
 /**
- * The running target at the end of each day. A month's target is spread evenly over its days.
- * @returns as `missingOn`, the first day whose month has no target: a part of a target would flatter the sales
+ * The cumulative target at the end of each day. A month's target is spread evenly over its days.
+ * @returns `missingOn`, the first day whose month has no target, if there is one, since a partial target would flatter
+ * the sales
  */
 export function runningTarget(
   targets: Targets,

@@ -17,13 +17,13 @@ import { runningTarget } from './targets'
 export const usual = '28-days'
 export type OverviewFigures = ReturnType<typeof useOverview>
 
-/** This month is drawn to its end, where its target is. Everything begins with the first sale. */
+/** The current month is drawn to its last day, to show its target. The `everything` period starts at the first sale. */
 function axisOf(period: ReportPeriod, today: string, firstSale = today): Days {
   if (period === 'month') return monthOf(today)
   return period === 'everything' ? { from: firstSale, until: today } : daysOf(period, today)
 }
 
-/** Reads everything that the overview shows. */
+/** Loads all the data for the overview. */
 export function useOverview(asked: ReportSelection) {
   const moment = useVenueMoment()
   const { period = usual } = asked
@@ -48,7 +48,7 @@ export function useOverview(asked: ReportSelection) {
     async () => (await terminal.reports.targets({})).months,
     now?.revision,
   )
-  // Targets and payments belong to the venue, and cannot be shared out among productions.
+  // Targets and payments are venue-wide and cannot be split between productions.
   const isWholeVenue = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
   const running = useMemo(() => {
     if (!now) return undefined

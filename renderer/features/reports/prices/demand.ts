@@ -3,16 +3,19 @@ import { runsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
 import { shareText } from '../rules/value-text'
 
-/** How far a row's share sold must lie from the run's to be pointed out, and how many tickets a judgement needs. */
+/**
+ * The minimum gap between a row's share sold and the run's for the row to be highlighted, and the minimum number of
+ * tickets for a comparison.
+ */
 const leastGap = 0.15
 const leastTickets = 20
-/** Below this share sold, a few parties decide which row leads. */
+/** Below this share sold, a few parties can determine which row leads. */
 const leastShare = 0.1
-/** From this share sold on, the whole run may bear higher prices. */
+/** At or above this share sold, the whole run could support higher prices. */
 const fullShare = 0.9
 const text = runsText.demand
 
-/** Says which zone or weekday sells far better than the whole run, and which far worse. */
+/** Describes which zone or weekday sells much better than the run overall, and which much worse. */
 export function demandIn(
   name: 'run-zones' | 'run-weekdays',
   rows: readonly ReportRow[],
@@ -37,7 +40,7 @@ export function demandIn(
     ranked.filter(entry => shareText(entry.share) === shareText(share)).map(entry => entry.label)
   const found = [
     best.share - overall >= leastGap && text.strong(levelWith(best), shareText(best.share)),
-    // Early in the sale, nothing can lag by the whole gap.
+    // Early in the sale, no row can lag by the full gap.
     overall - worst.share >= Math.min(leastGap, overall / 2) &&
       text.weak(levelWith(worst), shareText(worst.share)),
   ]

@@ -13,7 +13,7 @@ import { plansOf, type RunPlan, type SeatFigure, seatFigures } from './seat-figu
 
 const text = runsText.plan
 
-/** A run's share sold or average price on the hall's plan. It opens on the plan that most dates have. */
+/** Shows a run's share sold or average price on the seating plan. Defaults to the plan used by the most dates. */
 export function PlanPage() {
   const chosen = useRun()
   const { run, told, about } = chosen

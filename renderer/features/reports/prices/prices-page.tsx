@@ -21,7 +21,7 @@ const barHeight = 32
 
 /**
  * A run's share sold and average price, side by side.
- * @param by the column that names a row, and the field of the filter that finds its orders
+ * @param by the column that labels a row, which is also the filter field used to find its orders
  */
 function PricesPage({ name, by }: { name: keyof typeof runsText.by; by: 'zone' | 'priceName' | 'playsOn' }) {
   const chosen = useRun()

@@ -26,24 +26,24 @@ it.each([
   [24, 6, /sold. Back lags at 6%/],
   [9, 0, /Too little/],
   [19, 0, /Too little/],
-])('judges zones that sold %i and %i of 100, and passes over a box of two', (front, back, words) => {
+])('assesses zones that sold %i and %i of 100, and ignores a two-seat box', (front, back, words) => {
   const rows = [zone('Box', 2, 2), zone('Front', 100, front), zone('Back', 100, back), zone('no-zone', 20, 0)]
   expect(demandIn('run-zones', rows, ([name]) => String(name))).toMatch(words)
 })
 
-it('names all zones of a tie', () => {
+it('names all zones in a tie', () => {
   const rows = [zone('Front', 100, 60), zone('Side', 100, 0), zone('Back', 100, 0)]
   expect(demandIn('run-zones', rows, ([name]) => String(name))).toContain('Side and Back lag at 0%')
 })
 
-it('advises for the next time when a run is over', () => {
+it('gives advice for next time when a run is over', () => {
   const rows = [zone('Front', 100, 60), zone('Back', 100, 0)]
   expect(demandIn('run-zones', rows, ([name]) => String(name), true)).toMatch(
     /^The run is over, and was 30% sold. For next/,
   )
 })
 
-it('shades each seat by the dates of its own plan on which it was on offer', () => {
+it('shades each seat using only the dates on its plan when it was on sale', () => {
   const plan = planOf(
     [{ areaId: 'hall', section: hallSection({ sectionId: 'hall', rows: [4], at: [0, 0] }) }],
     [],

@@ -1,7 +1,7 @@
 import type { SeatPlan } from '../../../seat-plan/plan'
 import type { ReportRow } from '../rules/table'
 
-/** How a seat sold over the dates on which it was on offer. `average` is 0 if it was only given away. */
+/** A seat's sales across the dates on which it was on sale. `average` is 0 if it was only ever given away. */
 interface SeatFigures {
   dates: number
   sold: number
@@ -12,7 +12,7 @@ interface SeatFigures {
 export const seatFigures = ['full', 'average'] as const
 export type SeatFigure = (typeof seatFigures)[number]
 
-/** The dates of a run that share a plan. `eventId` and `starts` are those of the last. */
+/** The dates of a run that share a plan. `eventId` and `starts` refer to the last of them. */
 export interface RunPlan {
   eventId: string
   starts: string
@@ -21,7 +21,7 @@ export interface RunPlan {
   areas: Map<string, string>
 }
 
-/** @param rows of the report `run-seats` */
+/** @param rows the rows of the `run-seats` report */
 export function plansOf(rows: readonly ReportRow[]): RunPlan[] {
   const plans = new Map<string, RunPlan>()
   for (const row of rows) {
@@ -50,8 +50,8 @@ export function figuresOn(plan: SeatPlan, run: RunPlan): SeatFigures[] {
 const shades = 5
 
 /**
- * Sorts the sold seats into five even steps between the highest value, shade 0, and the lowest.
- * @returns `steps`: the shades that some seat has, each with the values that it covers
+ * Buckets the sold seats into five equal steps, from the highest value (shade 0) to the lowest.
+ * @returns `steps`: the shades in use, each with its range of values
  */
 export function shadesOf(seats: readonly SeatFigures[], figure: SeatFigure) {
   const values = seats

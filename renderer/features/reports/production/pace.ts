@@ -8,24 +8,24 @@ import { ordersOf, type ProductionRun } from './runs'
 export const paceFigures = ['sales', 'sold', 'full'] as const
 export type PaceFigure = (typeof paceFigures)[number]
 
-/** A run with its rows of the report `run-pace`. */
+/** A run with its rows from the `run-pace` report. */
 export interface Paced {
   run: ProductionRun
   rows: readonly ReportRow[]
 }
 
-/** Refunds that come later than this after the last night share one point, so that they do not squeeze the run. */
+/** Refunds more than this many days after the last night share one point, so that they do not compress the rest of the chart. */
 const daysDrawnAfter = 30
 
 const daysAt = columnOf('run-pace', 'days').at
 const daysToGo = ({ firstNight }: ProductionRun, day: string) => lengthOf({ from: day, until: firstNight }) - 1
 const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
 
-/** What a run had reached so many days before its first night. */
+/** A run's cumulative total a given number of days before its first night. */
 const totalBy = (rows: Paced['rows'], figure: PaceFigure, days: number): number =>
   Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', figure).at] ?? 0)
 
-/** Judges a run against another by the share sold, because a longer run is nearly always ahead in money and tickets. */
+/** Compares two runs by share sold, because a longer run is nearly always ahead in money and tickets. */
 export function paceStatusOn(days: number, current: Paced['rows'], other: Paced['rows']): string {
   const [now, then] = [totalBy(current, 'full', days), totalBy(other, 'full', days)]
   const [nowText, thenText] = [shareText(now), shareText(then)]
@@ -33,15 +33,15 @@ export function paceStatusOn(days: number, current: Paced['rows'], other: Paced[
   return `${runsText.pace.point(days)}: ${runsText.pace.standing[status](nowText, thenText)}.`
 }
 
-/** A day without a sale repeats the total. Days that are still to come have none. */
+/** A day without sales repeats the previous total. Future days have no value. */
 function totalsOn(axis: readonly number[], paced: Paced, figure: PaceFigure, today: string) {
   const reached = Math.min(daysToGo(paced.run, today), ...daysIn(paced))
   return axis.map(days => (days < reached ? null : totalBy(paced.rows, figure, days)))
 }
 
 /**
- * A point for each day, from the eve of either run's first sale to the last night of `own`, or to its last refund.
- * Both runs are lined up at their first nights.
+ * A point for each day, from the day before either run's first sale to the last night of `own`, or its last refund. The
+ * runs are aligned on their first nights.
  */
 export function pacePoints(
   current: Paced,

@@ -15,7 +15,7 @@ import { useRun } from './use-run'
 
 const text = runsText.pace
 
-/** How a production is selling: beside its potential, against an earlier one, and date by date. */
+/** A production's sales: against its potential, against an earlier production and by date. */
 export function ProductionPage() {
   const [asked, ask] = useAsked()
   const chosen = useRun()

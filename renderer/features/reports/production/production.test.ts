@@ -29,16 +29,16 @@ const runs = [
   lastPanto,
 ]
 
-it('opens on the best seller that is not over, or else on the latest that sold', () => {
+it('defaults to the best-selling current run, or otherwise the latest with sales', () => {
   expect(usualRun(runs, today)).toBe(panto)
   expect(usualRun(runs, '2027-06-01')).toBe(spring)
 })
 
-it('shows a production in its own currency, whichever the last page had', () => {
+it('shows a production in its own currency, regardless of the previous page’s', () => {
   expect(runOf(runs, 'tour', 'EUR')).toBe(tour)
 })
 
-it('compares with its namesake, or else the last finished one of its type; the first with nothing', () => {
+it('compares with a run of the same name, then the last finished run of its type, and with nothing if it is the first', () => {
   const found = [panto, spring, lastPanto].map(run => mostAlike(runsBefore(runs, run), run, today))
   expect(found).toEqual([lastPanto, play, undefined])
   expect(mostAlike(runs, run('jazz', today, { type: 'Jazz' }), today)).toBeUndefined()
@@ -49,7 +49,7 @@ const paced = (of: ProductionRun, ...totals: [days: number, sold: number][]) => 
   rows: totals.map(([days, sold]) => [of.productionId, '', days, sold, 0, 0]),
 })
 
-it('lines two runs up at their first nights, over the turn of the year, and stops the line today', () => {
+it('aligns two runs on their first nights, across New Year, and ends the line today', () => {
   const points = pacePoints(paced(panto, [2, 50]), paced(lastPanto, [3, 20], [0, 900]), 'sold', today)
   expect(points.map(({ label, value, before }) => [label, value, before])).toEqual([
     ['4 days before', 0, 0],
@@ -68,7 +68,7 @@ it('follows a single date until its last refund', () => {
   expect(points.map(({ value }) => value)).toEqual([0, 12, 12, 10])
 })
 
-it('gathers refunds that came long after the last night in one last point', () => {
+it('groups refunds made long after the last night into one final point', () => {
   const points = pacePoints(paced(play, [0, 12], [-1, 11], [-90, 10], [-200, 9]), undefined, 'sold', today)
   expect(points.map(({ label, value }) => [label, value])).toEqual([
     ['1 day before', 0],
@@ -78,7 +78,7 @@ it('gathers refunds that came long after the last night in one last point', () =
   ])
 })
 
-it('calls a larger run behind when it took more but is emptier', () => {
+it('reports a larger run as behind when it took more money but sold a smaller share', () => {
   const rows = (sold: number, full: number) => [
     Object.assign(['', '', 2, sold, sold, sold], { [columnOf('run-pace', 'full').at]: full }),
   ]

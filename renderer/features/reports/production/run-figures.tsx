@@ -6,7 +6,7 @@ import { figureName } from './figure-field'
 
 const column = (key: string) => columnOf('run-dates', key)
 
-/** What a run has taken, beside the most that it could take. @param rows of the report `run-dates` */
+/** A run's takings against its maximum potential. @param rows the rows of the `run-dates` report */
 export function RunFigures({ rows, told }: { rows: readonly ReportRow[]; told: ValueFormatContext }) {
   const sum = (key: string) => sumOf(rows, column(key))
   const shareOf = (part: string, whole: string) => (sum(whole) > 0 ? sum(part) / sum(whole) : 0)

@@ -19,22 +19,22 @@ import type { ChosenRun } from './use-run'
 interface RunFrameProps extends Pick<ExportMenuProps, 'chart' | 'legend'> {
   chosen: ChosenRun
   read: ReturnType<typeof useReports>
-  /** The report of the table and the exports, and the one that names the page if that is another. */
+  /** The report for the table and exports, and the report that gives the page its name, if different. */
   name: ReportName
   pageName?: ReportName
   hrefOf(row: ReportRow): string | undefined
-  /** Further fields of the filter. */
+  /** Additional filter fields. */
   fields?: ReactNode
   children: ReactNode
 }
 
-/** A page about one run: its question, the choice of the production, the charts, and a table. */
+/** The layout of a page about one run: its question, the production picker, the charts and a table. */
 export function RunFrame(props: RunFrameProps) {
   const { chosen, name, pageName = name, hrefOf, chart, legend, fields, children } = props
   const { run, runs, listed, productions, told } = chosen
   const { pages, state, again, isOld, isWaiting } = run ? props.read : listed
   const [asked, ask] = useAsked()
-  // The field may be empty for typing, but the page always shows a production.
+  // The field can be cleared for typing, but the page always shows a production.
   const [isCleared, setCleared] = useState(false)
   const page = pages?.[0]
   const rows = rowsOf(page, name)

@@ -13,7 +13,7 @@ export interface ProductionRun {
   sold: number
 }
 
-/** @param rows of the report `runs`, the latest first */
+/** @param rows the rows of the `runs` report, latest first */
 export const runsOf = (rows: readonly ReportRow[]): ProductionRun[] =>
   rows.map(([productionId, name, type, currency, firstNight, lastNight, sold]) => ({
     productionId: String(productionId),
@@ -27,23 +27,26 @@ export const runsOf = (rows: readonly ReportRow[]): ProductionRun[] =>
 
 const bestSelling = (runs: readonly ProductionRun[]) => runs.toSorted((one, other) => other.sold - one.sold)[0]
 
-/** A production's run in this currency, or else the one that sold most. */
+/** A production's run in this currency, falling back to its best-selling run. */
 export function runOf(runs: readonly ProductionRun[], productionId: string, currency: string | undefined) {
   const own = runs.filter(run => run.productionId === productionId)
   return own.find(run => run.currency === currency) ?? bestSelling(own)
 }
 
-/** What a page opens on: the best seller that is not over, or else the latest that sold anything. */
+/** The default run: the best seller that has not ended, or otherwise the latest with any sales. */
 export function usualRun(runs: readonly ProductionRun[], today: string): ProductionRun | undefined {
   const selling = runs.filter(({ sold }) => sold > 0)
   return bestSelling(selling.filter(({ lastNight }) => lastNight >= today)) ?? selling[0] ?? runs[0]
 }
 
-/** What a run can be compared with. */
+/** The runs that a run can be compared with. */
 export const runsBefore = (runs: readonly ProductionRun[], { productionId, firstNight }: ProductionRun): ProductionRun[] =>
   runs.filter(run => run.sold > 0 && run.firstNight <= firstNight && run.productionId !== productionId)
 
-/** The latest of those most like it, which must have its name or its type. Each likeness narrows the choice, unless it would leave nothing. */
+/**
+ * The latest of the most similar runs, which must share this run's name or type. Each criterion narrows the candidates,
+ * unless it would eliminate them all.
+ */
 export function mostAlike(earlier: readonly ProductionRun[], run: ProductionRun, today: string): ProductionRun | undefined {
   const likenesses: ((other: ProductionRun) => boolean)[] = [
     other => other.currency === run.currency,
@@ -55,6 +58,6 @@ export function mostAlike(earlier: readonly ProductionRun[], run: ProductionRun,
   return likenesses.reduce((left, is) => (left.some(is) ? left.filter(is) : left), akin)[0]
 }
 
-/** The address of the orders behind a figure of a run. */
+/** The URL of the orders behind one of a run's figures. */
 export const ordersOf = ({ productionId, currency }: ProductionRun, narrowed: ReportSelection): string =>
   addressOf(pathOf('orders'), { period: 'everything', productionId, currency, ...narrowed })

@@ -12,8 +12,8 @@ import type { ChosenRun } from './use-run'
 const text = runsText.pace
 
 /**
- * The chart of running totals, the choice of its figure, and the sentences that say how the run stands.
- * @param pages the answers about the run, and about `other`
+ * The running totals chart, its figure selector and a summary of the run's progress.
+ * @param pages the report results for the run and for `other`
  */
 export function usePace({ run, today, told }: ChosenRun, other: ProductionRun | undefined, pages?: ReportPage[]) {
   const [wanted, onValue] = useState<PaceFigure>('sales')

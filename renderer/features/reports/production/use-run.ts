@@ -9,7 +9,7 @@ import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { type ProductionRun, runOf, runsOf, usualRun } from './runs'
 
-/** The run that the address names by its production or by one of its dates, or else the usual one. */
+/** The run that the URL identifies by production or by one of its dates, falling back to the default run. */
 export function useRun() {
   const [asked] = useAsked()
   const { day: today } = useVenueMoment()
@@ -18,7 +18,7 @@ export function useRun() {
   const listed = useReports([{ names: ['runs'], filter: always }])
   const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])
   const wanted = chosenIn(choices, asked).production?.productionId ?? asked.productionId ?? asked.eventId
-  // The page keeps to the production that it opened on, also when another overtakes it.
+  // The page stays on the production that it opened with, even if another overtakes it.
   const opened = useRef<string>(undefined)
   opened.current ??= usualRun(runs, today)?.productionId
   const run = runOf(runs, wanted ?? opened.current ?? '', asked.currency)
@@ -30,7 +30,7 @@ export function useRun() {
     productions: choices.productions,
     told: useTelling(run?.currency),
     labelOf: ({ productionId, name }: ProductionRun) => chosenIn(choices, { productionId }).label ?? name,
-    /** What to ask for these reports of a run: nothing, while there is none. */
+    /** The queries for these reports about a run. Empty if there is no run. */
     about: (of: ProductionRun | undefined, ...names: ReportName[]): ReportQuestion[] =>
       of ? [{ names, filter: { ...always, productionId: of.productionId, currency: of.currency } }] : [],
   }

@@ -3,7 +3,7 @@ import { type ReportSelection, addressOf, carriedOn, filterOf, readAsked } from 
 
 const searchOf = (address: string) => address.split('?')[1] ?? ''
 
-it('finds in an address what was asked for', () => {
+it('reads the selection from a URL', () => {
   const all: ReportSelection[] = [
     {},
     { period: 'week' },
@@ -14,7 +14,7 @@ it('finds in an address what was asked for', () => {
   for (const asked of all) expect(readAsked(searchOf(addressOf('/reports/by-event', asked)))).toEqual(asked)
 })
 
-it('leaves out what cannot be meant, and turns around days that are the wrong way round', () => {
+it('drops invalid values and swaps dates that are in the wrong order', () => {
   expect(readAsked('period=fortnight&currency=euro&eventId=&nonsense=1')).toEqual({})
   expect(readAsked('from=2026-11-31&until=2026-12-01')).toEqual({})
   expect(readAsked('from=2026-11-20&until=2026-11-01')).toEqual({
@@ -22,7 +22,7 @@ it('leaves out what cannot be meant, and turns around days that are the wrong wa
   })
 })
 
-it('asks the terminal for the days that a period has today', () => {
+it('resolves a period to its current days when querying the terminal', () => {
   expect(filterOf({ eventId: 'ferry', against: 'salt-road' }, 'yesterday', '2026-11-20')).toEqual({
     from: '2026-11-19',
     until: '2026-11-19',
@@ -30,7 +30,7 @@ it('asks the terminal for the days that a period has today', () => {
   })
 })
 
-it('carries the month past a view that began without it', () => {
+it('carries the month through a view that opened without it', () => {
   const before: ReportSelection = { period: 'last-month', eventId: 'ferry' }
   expect(carriedOn({}, { ...before, rows: 'dates' })).toEqual(before)
   expect(carriedOn({ productionId: 'salt' }, before)).toEqual({ period: 'last-month', productionId: 'salt' })

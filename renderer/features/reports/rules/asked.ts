@@ -1,7 +1,7 @@
 import { type ReportFilter, reportFilter } from '#shared/reports/contract'
 import { daysOf, type NamedPeriod, namedPeriods, type ReportPeriod } from './days'
 
-/** The filter fields that appear in the address under their own names. */
+/** The filter fields that appear in the URL under their own names. */
 const parts = [
   ...(['productionId', 'eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
   ...(['ticket', 'priceKey', 'weekday', 'hour', 'extra'] as const),
@@ -11,13 +11,13 @@ type ReportFilterKey = (typeof parts)[number]
 
 export const rowKinds = ['productions', 'dates'] as const
 
-/** The parameters of a reports page, as its address holds them. */
+/** The parameters of a report page, as stored in its URL. */
 export interface ReportSelection extends Pick<ReportFilter, ReportFilterKey> {
-  /** Absent: the page's default period. */
+  /** If omitted, the page's default period is used. */
   period?: ReportPeriod
-  /** The event to compare with. Empty: none. Absent: the last similar event. */
+  /** The event to compare with. Empty means no comparison; undefined means the last similar event. */
   against?: string
-  /** Absent: productions, or the dates of the one that is chosen. */
+  /** Defaults to productions, or to dates if a production is selected. */
   rows?: (typeof rowKinds)[number]
 }
 
@@ -42,7 +42,7 @@ export function readAsked(search: string): ReportSelection {
   }
 }
 
-/** The address of a page with these parameters; the inverse of `readAsked`. */
+/** The URL of a page with these parameters; the inverse of `readAsked`. */
 export function addressOf(path: string, { period, ...others }: ReportSelection): string {
   const told = typeof period === 'object' ? period : period && { period }
   const all = Object.entries({ ...told, ...others }).map(([name, value]) => [name, String(value)])
@@ -57,8 +57,8 @@ export function filterOf(asked: ReportSelection, otherwise: NamedPeriod, today: 
 }
 
 /**
- * The filter that the next view takes over. What only one view heeds stays behind.
- * @param setAside the filter that this view began without; it returns, unless the view was given its own
+ * The filter to carry over to the next view. View-specific parameters are dropped.
+ * @param setAside the filter that this view opened without; it is restored unless the view was given its own
  */
 export function carriedOn(asked: ReportSelection, setAside: ReportSelection = {}): ReportSelection {
   const { period } = setAside

@@ -11,29 +11,29 @@ export interface EventChoice {
   productionId: string
   name: string
   type: string
-  /** The instant of the performance; empty if it was removed. */
+  /** The performance's start time. Empty if the performance was removed. */
   starts: string
-  /** `starts` in words, with `mark`. */
+  /** `starts` formatted for display, with `mark`. */
   when: string
   sold: number
-  /** Says that it is cancelled, closed or a draft. */
+  /** A label if the performance is cancelled, closed or a draft. */
   mark?: string | undefined
-  /** How many tickets its cancellation took back. Only a cancelled date has this. */
+  /** The number of tickets returned by the cancellation. Set only for a cancelled date. */
   takenBack?: number
 }
 
 export interface ProductionChoice {
   productionId: string
   name: string
-  /** Its first and last day, in words. */
+  /** Its first and last day, formatted for display. */
   when: string
-  /** Its name, with `when` if it has one date, or if another production has that name too. */
+  /** Its name, plus `when` if it has only one date or another production has the same name. */
   label: string
-  /** The earliest first. */
+  /** Earliest first. */
   dates: readonly EventChoice[]
 }
 
-/** The performances and the productions, each the latest first. */
+/** The performances and the productions, both sorted latest first. */
 export interface ProgrammeChoices {
   events: readonly EventChoice[]
   productions: readonly ProductionChoice[]
@@ -41,11 +41,11 @@ export interface ProgrammeChoices {
 
 export const marked = (text: string, mark: string | undefined) => (mark ? `${text} · ${mark}` : text)
 
-/** Several dates have a mark only if all have the same. */
+/** A group of dates has a status label only if they all share it. */
 const markOfAll = (dates: readonly EventChoice[]) =>
   dates.every(({ mark }) => mark === dates[0]?.mark) ? dates[0]?.mark : undefined
 
-/** Finds the mark of a report's row, which is that of its date or production. A report with a status of its own needs none. */
+/** Finds the status label for a report row from its date or production. Reports with their own status column need none. */
 export function marksIn(name: ReportName, { events, productions }: ProgrammeChoices) {
   const at = (wanted: string) => columnsOf(name).findIndex(({ key }) => key === wanted)
   const [idAt, marks] =
@@ -56,7 +56,7 @@ export function marksIn(name: ReportName, { events, productions }: ProgrammeChoi
   return (row: ReportRow) => marks.get(String(row[idAt]))
 }
 
-/** @param rows of the report `performances` */
+/** @param rows the rows of the `performances` report */
 export function programmeOf(rows: readonly ReportRow[], told: ValueFormatContext): ProgrammeChoices {
   const events = rows.map(([productionId, eventId, name, starts = null, type, sold, status, takenBack]) => ({
     productionId: String(productionId),
@@ -92,7 +92,7 @@ export function programmeOf(rows: readonly ReportRow[], told: ValueFormatContext
   return { events, productions }
 }
 
-/** The production and the date that a page is about. `label` names the narrower of the two. */
+/** The production and date selected for a page. `label` describes the more specific of the two. */
 export function chosenIn({ events, productions }: ProgrammeChoices, asked: ReportSelection) {
   const event = events.find(({ eventId }) => eventId === asked.eventId)
   const wanted = event?.productionId ?? asked.productionId

@@ -4,7 +4,7 @@ import { daysOf } from './days'
 
 const venue = { businessDayStartsAt: '04:00' }
 
-it('compares only the hours that are over of a day that is not', () => {
+it('compares only the completed hours of a day in progress', () => {
   const byTime = [
     [17, 10, 10_000, 0, 0, 10_000, 10],
     [18, 4, 4_000, 0, 0, 4_000, 4],
@@ -17,17 +17,17 @@ it('compares only the hours that are over of a day that is not', () => {
   expect(soldFrom(byTime, 2, venue)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
 })
 
-it('compares a month that goes on up to the same hour, unless the month before had no such day', () => {
+it('compares a month in progress up to the same hour, unless the previous month had no such day', () => {
   const upTo = (day: string) => comparisonOf('month', daysOf('month', day), { day, hour: 10 })?.upTo?.hour
   expect([upTo('2027-01-08'), upTo('2027-03-30')]).toEqual([10, undefined])
 })
 
-it('tells no change from nothing', () => {
+it('reports no percentage change from a zero baseline', () => {
   expect(changeOf(112, 100)).toBeCloseTo(0.12)
   expect(changeOf(112, 0)).toBeUndefined()
 })
 
-it('compares a time that is over as a whole, and everything with nothing', () => {
+it('compares a finished period in full, and has no comparison for “everything”', () => {
   const now = { day: '2026-11-20', hour: 18 }
   const yesterday = { from: '2026-11-19', until: '2026-11-19' }
   expect(comparisonOf('yesterday', yesterday, now)).toEqual({
@@ -44,6 +44,6 @@ it.each([
   ['month', '2026-03-30', '2026-02-01', '2026-02-28'],
   [{ from: '2026-01-01', until: '2026-03-31' }, '2026-12-30', '2025-10-01', '2025-12-31'],
   ['last-year', '2026-12-30', '2024-01-01', '2024-12-31'],
-] as const)('compares %j on %s with the months before', (period, day, from, until) => {
+] as const)('compares %j on %s with the preceding months', (period, day, from, until) => {
   expect(comparisonOf(period, daysOf(period, day), { day, hour: 12 })?.days).toEqual({ from, until })
 })

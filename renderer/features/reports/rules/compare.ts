@@ -14,10 +14,10 @@ import {
 } from './days'
 import { columnOf, sumOf } from './table'
 
-/** The period that another is compared with. */
+/** The baseline period for a comparison. */
 export interface ComparisonPeriod {
   days: Days
-  /** Both periods are compared up to this moment, if the shown period is not over. */
+  /** The cut-off for comparing both periods, if the current period is still in progress. */
   upTo: DayAndHour | undefined
 }
 
@@ -27,12 +27,12 @@ export function comparisonOf(period: ReportPeriod, shown: Days, now: DayAndHour)
   const isShort = shown.until === now.day && lengthOf(shown) <= 7
   const days =
     period === 'year' ? daysBefore(shown, 52) : (!isShort && monthsBefore(period, shown)) || daysBefore(shown)
-  // A shorter month has no day to set against today.
+  // A shorter month may have no day that corresponds to today.
   const isRunning = shown.until === now.day && lengthOf(days) === lengthOf(shown)
   return { days, upTo: isRunning ? now : undefined }
 }
 
-/** For whole months, as many before them. For this month, as many days of the last one as it has had. */
+/** For whole months, the same number of preceding months. For the current month, the same days of last month. */
 function monthsBefore(period: ReportPeriod, shown: Days): Days | undefined {
   const months = period !== '28-days' && wholeMonthsIn(shown)
   if (months) return monthsUntil(shown.from, months, 1)
@@ -41,7 +41,7 @@ function monthsBefore(period: ReportPeriod, shown: Days): Days | undefined {
   return { ...before, until: plusDays(before.from, Math.min(lengthOf(shown), lengthOf(before)) - 1) }
 }
 
-/** How much more or less `now` is than `before`, as a share of it; undefined where there was nothing before. */
+/** The relative change from `before` to `now`. Undefined unless `before` is positive. */
 export function changeOf(now: number, before: number): number | undefined {
   return before > 0 ? now / before - 1 : undefined
 }
@@ -53,8 +53,8 @@ export interface SalesTotals {
 }
 
 /**
- * What a period's last day sold from this hour on. An unfinished day is compared with the same hours of an earlier day:
- * against the whole day, every morning would look like a disaster.
+ * The sales on a period's last day from this hour onwards. A day in progress is compared with the same hours of an
+ * earlier day, because against the whole day every morning would look like a disaster.
  */
 export function soldFrom(
   byTime: ReportPage['reports'][number]['rows'],

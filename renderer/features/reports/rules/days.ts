@@ -7,7 +7,7 @@ export interface Days {
   until: string
 }
 
-/** The named periods. They are relative: a page that shows `today` moves on to the new day tomorrow. */
+/** The named periods. They are relative, so a page showing `today` moves on when the day changes. */
 export const namedPeriods = [
   'today',
   'yesterday',
@@ -30,16 +30,16 @@ export interface BusinessDaySettings {
   businessDayStartsAt: string
 }
 
-/** An instant by the clock of the venue. */
+/** An instant in the venue's local time. */
 export interface DayAndHour {
-  /** The business day: what is sold at one in the morning belongs to the evening before. */
+  /** The business day. A sale at 01:00 belongs to the previous evening. */
   day: string
   /** 0 to 23 */
   hour: number
 }
 
 const dayMs = 86_400_000
-/** Before the first ticket that any venue can have sold here. */
+/** A date earlier than any venue's first sale in this system. */
 export const firstDay = '2000-01-01'
 
 /** @param now epoch milliseconds */
@@ -56,7 +56,7 @@ export function placeInDay(
   return (hour - Number.parseInt(businessDayStartsAt, 10) + 24) % 24
 }
 
-/** `day` with so many days added. */
+/** Adds a number of days to `day`. */
 export function plusDays(day: string, days: number): string {
   return new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 }
@@ -67,7 +67,7 @@ export const lengthOf = ({ from, until }: Days) => (Date.parse(until) - Date.par
 /** 1 is Monday, 7 is Sunday. */
 export const weekdayOf = (day: string) => new Date(day).getUTCDay() || 7
 
-/** The days that a period has, when `today` is the business day. */
+/** The days in a period, given that `today` is the current business day. */
 export function daysOf(period: ReportPeriod, today: string): Days {
   if (typeof period === 'object') return period
   if (period === 'last-month') return daysOf('month', plusDays(daysOf('month', today).from, -1))
@@ -90,27 +90,27 @@ export function daysBefore({ from, until }: Days, weeks = Math.ceil(lengthOf({ f
   return { from: plusDays(from, shift), until: plusDays(until, shift) }
 }
 
-/** Each of the days, in their order. */
+/** All the days in the range, in order. */
 export const eachDay = (days: Days) =>
   Array.from({ length: lengthOf(days) }, (_, n) => plusDays(days.from, n))
 
-/** So many whole months. The last one is that of `day`, or lies so many months `earlier`. */
+/** A range of whole months that ends with the month of `day`, or `earlier` months before it. */
 export const monthsUntil = (day: string, months: number, earlier = 0): Days => ({
   from: plusDays(lastDayOf(day, -earlier - months), 1),
   until: lastDayOf(day, -earlier),
 })
 
-/** The whole month in which a day lies. */
+/** The whole month that contains a day. */
 export const monthOf = (day: string): Days => monthsUntil(day, 1)
 
-/** How many months these days are; undefined unless they begin and end with a month. */
+/** The number of months in the range, or undefined unless it consists of whole months. */
 export function wholeMonthsIn({ from, until }: Days): number | undefined {
   const numberOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7))
   const isWhole = from === monthOf(from).from && until === monthOf(until).until
   return isWhole ? numberOf(until) - numberOf(from) + 1 : undefined
 }
 
-/** The last twelve months that are over, the last four quarters, and eight years before the last one. */
+/** The last twelve complete months, the last four quarters and the eight years before last year. */
 export function pastPeriods(today: string): Days[] {
   const month = Number(today.slice(5, 7))
   const intoQuarter = (month - 1) % 3

@@ -3,9 +3,9 @@ import type { ReportSelection } from './asked'
 import type { EventChoice } from './choices'
 
 /**
- * The best event to compare with: the latest earlier one of its production, or else of the same type.
+ * The best event to compare with: the latest earlier event of the same production or, failing that, of the same type.
  *
- * @param events the latest first
+ * @param events sorted latest first
  */
 export function lastLike(
   events: readonly EventChoice[],
@@ -21,7 +21,7 @@ export function lastLike(
   )
 }
 
-/** The event that a page is about, and the one that is shown beside it. */
+/** The page's event, and the event that it is compared with. */
 export function comparedIn(events: readonly EventChoice[], page: ReportPageSpec, asked: ReportSelection) {
   const of = (eventId: string | undefined) => events.find(event => event.eventId === eventId)
   const last = asked.against === undefined ? lastLike(events, asked.eventId) : of(asked.against)

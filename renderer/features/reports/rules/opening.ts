@@ -1,6 +1,9 @@
 import { daysOf, type ReportPeriod, plusDays } from './days'
 
-/** The last day with sales up to the `usual` one, by its name if it has one. Without any, today if it has sales. */
+/**
+ * The last day with sales on or before the `usual` day, as a named period if possible. If there is none, falls back to
+ * today if it has sales.
+ */
 export function openingPeriod(
   usual: 'today' | 'yesterday',
   daysWithSales: readonly string[],

@@ -46,7 +46,7 @@ it.each([
   expect(readLastDay(typed, '2026-12-30', first)).toBe(day)
 })
 
-it('ends a period that began last year today, if its last day is later this month', () => {
+it('ends a period that began last year on today’s date, if its last day is later this month', () => {
   const ends = ['31 Jan', '15 Jan', '5 Jan'].map(typed => readLastDay(typed, '2027-01-08', '2026-12-01'))
   expect(ends).toEqual(['2027-01-08', '2027-01-08', '2027-01-05'])
 })

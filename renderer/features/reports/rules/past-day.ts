@@ -2,10 +2,10 @@ import { reportsText } from '../../../ui/text/later'
 import { readTyped } from '../../../ui/typed-moment'
 import { firstDay, monthOf, plusDays } from './days'
 
-/** How many days back a weekday, a day without its year, and the 29th of February can lie. */
+/** How many days to look back for a weekday, a date without a year, and 29 February. */
 const reaches = [0, 6, 365, 1_460]
 
-/** Puts a first day before the name of a month, such as `Oct` or `Nov 2026`. Undefined for any other text. */
+/** Turns a month name, such as `Oct` or `Nov 2026`, into the first of that month. Undefined for any other text. */
 function firstOfMonth(typed: string): string | undefined {
   const [, word] = /^(\p{L}{3,})\.?(?:\s+\d{4})?$/u.exec(typed.trim()) ?? []
   const isMonth =
@@ -16,17 +16,18 @@ function firstOfMonth(typed: string): string | undefined {
 const yearIn = (typed: string) => /^\s*(20\d\d)\s*$/.exec(typed)?.[1]
 
 /**
- * Reads a day in a field that looks back: `26 Dec` and `Sat` are the latest such day, and a month or a year is its first.
- * @returns a day after `today` only if the text can mean no other; undefined if it is no day
+ * Parses a past date: `26 Dec` and `Sat` mean the most recent such day, and a month or a year means its first day.
+ * @returns a day after `today` only if there is no other interpretation, or undefined if the text is not a date
  */
 export function readPastDay(typed: string, today: string): string | undefined {
   if (typed.trim().toLowerCase() === reportsText.filter.periods.yesterday.toLowerCase())
     return plusDays(today, -1)
   if (yearIn(typed)) return `${yearIn(typed)}-01-01`
-  // Whoever types `11/30` means November by `11/1` in the other field, and must hear that the day comes first.
+  // Reject month-first dates. A user who types `11/30` also means November by `11/1` in the other field, and needs to be
+  // told that the day comes first.
   if (Number(/^\d\d?[/.-](\d\d?)(?!\d)/.exec(typed.trim())?.[1]) > 12) return undefined
   const nextAfter = (daysAgo: number) => {
-    // A time alone lands on the day that is given last, which is too early to count.
+    // A time without a date resolves to the day in the last argument, which is early enough to be rejected.
     const [day, time] =
       readTyped(
         firstOfMonth(typed) ?? typed,
@@ -41,8 +42,8 @@ export function readPastDay(typed: string, today: string): string | undefined {
 }
 
 /**
- * Reads the last day of a period. A date without a year takes that of `first`, or the next if it would then lie before it.
- * The rest of this month means today, so that the month's end can be typed before it has come.
+ * Parses the last day of a period. A date without a year uses the year of `first`, or the next year if it would otherwise
+ * fall before `first`. Later days in this month mean today, so that the month's end can be entered in advance.
  */
 export function readLastDay(typed: string, today: string, first: string): string | undefined {
   if (yearIn(typed)) return today.startsWith(typed.trim()) ? today : `${yearIn(typed)}-12-31`

@@ -12,7 +12,7 @@ export function nameOfPeriod(period: ReportPeriod): string {
 
 const dateOf = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
-/** For paper and files, which are kept: `Today, 20 Nov 2026`, `Everything, … – 20 Nov 2026`. */
+/** Includes the dates, because printouts and files are kept: `Today, 20 Nov 2026`, `Everything, … – 20 Nov 2026`. */
 export function periodText(period: ReportPeriod, today: string): string {
   const { from, until } = daysOf(period, today)
   const first = period === 'everything' ? '…' : dateOf(from)
@@ -24,7 +24,7 @@ export function daysText({ from, until }: Days): string {
   return from === until ? dayText(from) : `${dayText(from)} – ${dayText(until)}`
 }
 
-/** `Fri 13 Nov`, `All Fri 13 Nov` beside a day that is not over, or several days */
+/** `Fri 13 Nov`, `All Fri 13 Nov` when compared with a day in progress, or a range of days. */
 export function nameOfComparison({ days, upTo }: ComparisonPeriod): string {
   if (lengthOf(days) > 1) return daysText(days)
   return upTo ? reportsText.cards.allOf(daysText(days)) : daysText(days)

@@ -8,7 +8,7 @@ import { shownIn } from './shown'
 
 const told = { currency: 'EUR', timeZone: 'UTC', businessDayStartsAt: '04:00' }
 
-it('begins with productions, which open into their dates, and tells two of one name apart', () => {
+it('starts with productions that drill down to their dates, and distinguishes two with the same name', () => {
   const { name, plan, rowLink, chartLink: hrefOf } = shownIn('by-event', { period: 'week' })
   const first = ['new', 'Cinderella', '2021-12-26', 13]
   const rows = [
@@ -33,7 +33,7 @@ it('begins with productions, which open into their dates, and tells two of one n
   expect(shownIn('by-event', { productionId: 'new' }).name).toBe('by-event')
 })
 
-it('has a date beside every performance, and orders behind every chart of sales', () => {
+it('shows a date beside every performance, and links every sales chart to its orders', () => {
   for (const view of Object.keys(reportPages) as PlainReport[])
     for (const rows of rowKinds) {
       const { name, plan, chartLink } = shownIn(view, { rows })
@@ -46,7 +46,7 @@ it('has a date beside every performance, and orders behind every chart of sales'
     }
 })
 
-it('offers productions by name, with their days where the name does not say enough', () => {
+it('lists productions by name, adding their dates when the name is ambiguous', () => {
   const dates = [
     ['new', 'Cinderella', '2022-01-02'],
     ['new', 'Cinderella', '2021-12-26'],

@@ -6,8 +6,8 @@ import { leadOf } from './leads'
 const ofProduction: Record<string, string> = { event: 'production', starts: 'first' }
 
 /**
- * What a view shows: its productions or their dates, how they are drawn, and where a row and the chart lead.
- * @param asked with the period that the view has
+ * A view's contents: productions or their dates, the chart type, and the links for rows and the chart.
+ * @param asked the parameters, including the view's period
  */
 export function shownIn(view: PlainReport, { rows: wanted, ...asked }: ReportSelection) {
   const { shows = view, byProduction, chart, leadsTo, period, hasNoOrders } = reportPages[view]

@@ -7,7 +7,7 @@ import { placeInDay } from './days'
 /** A row as the terminal returns it, with its values in the order of the report's columns. */
 export type ReportRow = readonly ReportValue[]
 
-/** @throws when the report has no such column: a mistake of the page that names it. */
+/** @throws if the report has no such column, which is a bug in the calling page. */
 export function columnOf(name: ReportName, key: string): TableColumn {
   const column = columnsOf(name).find(column => column.key === key)
   if (!column) throw new Error(`The report ${name} has no column ${key}`)
@@ -53,7 +53,7 @@ export function nameOf(row: ReportRow, name: ReportName): string {
   return naming.map(({ at }) => row[at]).join(' ')
 }
 
-/** A report of hours follows the business day. Every other report keeps the order in which it came. */
+/** Hourly reports are sorted by position in the business day. All other reports keep their original order. */
 export function inUsualOrder(
   name: ReportName,
   rows: readonly ReportRow[],

@@ -10,6 +10,6 @@ it.each([
   ['2,500', ',', undefined],
   ['£350', '.', undefined],
   ['3€50', '.', undefined],
-])('reads %j euros, where the decimal mark is %j, as %j', (typed, mark, minor) => {
+])('parses %j euros with decimal mark %j as %j', (typed, mark, minor) => {
   expect(typedSum(typed, 'EUR', mark)).toBe(minor)
 })

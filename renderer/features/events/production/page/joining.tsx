@@ -18,9 +18,9 @@ interface JoiningProps {
   onChanged(): Promise<void>
 }
 
-/** Offers to make single events of the same name dates of this production. */
+/** Offers to add standalone events with the same name to this production. */
 export function Namesakes({ production: { productionId, dates, namesakes }, onChanged }: JoiningProps) {
-  // A production of one date is a single event itself.
+  // A production with one date is itself a standalone event.
   const own = dates.some(date => date.eventId === productionId) ? [productionId] : []
   return (
     <DateChoice
@@ -38,7 +38,7 @@ export function Namesakes({ production: { productionId, dates, namesakes }, onCh
   )
 }
 
-/** Offers to make dates of this production single events. */
+/** Offers to turn dates of this production into standalone events. */
 export function TakingOut({ production: { productionId, dates }, onChanged }: JoiningProps) {
   return (
     <DateChoice

@@ -17,7 +17,7 @@ interface PriceTableProps {
   onTyped(part: Record<string, string>): void
 }
 
-/** A field for each price: tickets down, price types across. */
+/** A grid of price fields, with a row per ticket and a column per price type. */
 export function PriceTable({ list, kinds, typed, problems, onTyped }: PriceTableProps) {
   const { tickets } = list
   const noteId = useId()

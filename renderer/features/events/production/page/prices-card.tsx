@@ -43,7 +43,7 @@ export function PricesCard({
       }),
     ),
   )
-  // Only what was typed waits, and for each date: the groups may part before it is saved.
+  // The draft stores only edited prices, per date, because the groups may split before it is saved.
   const { draft, set, forget } = useDraft<Partial<Record<string, string>>>(`prices ${productionId}`, {})
   const typed = Object.fromEntries(cells.map(({ name, amount }) => [name, draft[name] ?? amount]))
   const retype = (name: string, value: string) =>
@@ -61,7 +61,7 @@ export function PricesCard({
     .filter(({ name, amount }) => typed[name] !== amount)
     .map(cell => ({ ...cell, minor: typedPrice(typed[cell.name]?.trim() ?? '', cell.list.currency) }))
   const edited = new Set(changed.map(({ list }) => list))
-  // What is not saved yet stays in sight.
+  // Groups with unsaved changes stay visible.
   const shown = priceLists.filter(list => list === current || edited.has(list))
   const { state, run } = useAction(async () => {
     let left = 0
@@ -79,7 +79,7 @@ export function PricesCard({
     forget()
   })
   const unread = changed.filter(({ minor }) => minor === undefined)
-  // The same prices in the groups that the change has not reached.
+  // The corresponding prices in the groups that were not edited.
   const spared = changed.flatMap(({ name, list, type, price, minor }) =>
     priceLists
       .filter(other => minor !== undefined && other.currency === list.currency)

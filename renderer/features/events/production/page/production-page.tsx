@@ -24,7 +24,7 @@ import { useTakings } from './use-takings'
 /** A production: its sales, dates, sale times and prices. */
 export function ProductionPage() {
   const productionId = decodedPart(useParams<{ productionId: string }>().productionId)
-  // The live list says when there is something new to read.
+  // Reload whenever the live list changes.
   const version = useEvents(({ byId }) =>
     [...byId.values()]
       .filter(event => productionOf(event) === productionId)

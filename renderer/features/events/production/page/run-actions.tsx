@@ -10,7 +10,7 @@ import { useAction } from '../../../../ui/use-action'
 
 const text = productionText.card
 
-/** What a manager does to all coming dates at once. */
+/** Bulk actions that a manager can apply to all upcoming dates. */
 export function RunActions({ dates, onChanged }: { dates: readonly ProductionDate[]; onChanged(): unknown }) {
   const [, navigate] = useLocation()
   const [isAsking, setAsking] = useState(false)

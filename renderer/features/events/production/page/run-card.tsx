@@ -89,7 +89,7 @@ export function RunCard({ production: { dates }, takings, onChanged }: RunCardPr
   )
 }
 
-/** A run of 400 dates is one stop of the Tab key. */
+/** The whole run is a single tab stop, even with 400 dates. */
 function moveAmongDates(event: KeyboardEvent<HTMLElement>): void {
   const row = event.currentTarget.closest('tr')
   const other = { ArrowUp: row?.previousElementSibling, ArrowDown: row?.nextElementSibling }[event.key]
@@ -98,7 +98,7 @@ function moveAmongDates(event: KeyboardEvent<HTMLElement>): void {
   other.querySelector('a')?.focus()
 }
 
-/** Says why a date is not being sold. */
+/** Shows why a date is not on sale. */
 function StateTag({ date, now }: { date: ProductionDate; now: number }) {
   if (!date.isOpen && date.status !== 'cancelled') return <Tag tone="neutral">{text.over}</Tag>
   const isSoldOut = date.sold >= date.capacity

@@ -4,7 +4,7 @@ import { productionText } from '../../../../ui/text/later'
 import { doorsProblem, moment, typedMinutes } from '../../field-kinds'
 import type { EventProblems } from '../../problems'
 
-/** The times of a run as they are typed. A time in which its dates differ is undefined. */
+/** A run's times as typed. A time is undefined if it differs between dates. */
 export type TypedTimes = Record<'salesFrom' | 'doors' | 'closes', string | undefined>
 
 export function typedTimesOf(dates: readonly ProductionDate[], timeZone: string): TypedTimes {
@@ -20,7 +20,7 @@ export function typedTimesOf(dates: readonly ProductionDate[], timeZone: string)
   }
 }
 
-/** Null for an empty text, and NaN for one that is no whole number. */
+/** Returns null for empty text, and NaN if the text is not an integer. */
 function minutesIn(typed: string): number | null {
   const digits = typed.trim().replace(/^[-−]/, '')
   return typed.trim() === ''
@@ -41,7 +41,7 @@ export function timesProblems(
   return Object.fromEntries(Object.entries(problems).filter(([, problem]) => problem))
 }
 
-/** Only what was changed, so that a date keeps its own doors when the sale's opening moves. */
+/** Returns only the changed times, so that each date keeps its own doors time when the on-sale time changes. */
 export const changedTimes = (
   seen: TypedTimes,
   { salesFrom, doors, closes }: TypedTimes,

@@ -10,7 +10,7 @@ const text = productionText.page
 const sum = (dates: readonly ProductionDate[], of: (date: ProductionDate) => number) =>
   dates.reduce((total, date) => total + of(date), 0)
 
-/** What a run has sold. A cancelled date has no places, and each currency has a sum of its own. */
+/** A run's sales totals. Cancelled dates add no capacity, and each currency is totalled separately. */
 export function SalesTiles({ dates, takings }: { dates: readonly ProductionDate[]; takings: Takings }) {
   const played = dates.filter(({ status }) => status !== 'cancelled')
   const coming = played.filter(({ start }) => Date.parse(start) > Date.now())

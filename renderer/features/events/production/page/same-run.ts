@@ -1,12 +1,12 @@
 type EventDate = { eventId: string; start: string }
 
-/** After a longer pause, a show of the same name is probably a new production. */
+/** After a gap longer than this, a show with the same name is probably a new production. */
 const pauseMs = 90 * 86_400_000
 
-/** The ids of the namesakes that no long pause parts from a production's dates. */
+/** The ids of events with the same name that are not separated from the production's dates by a long gap. */
 export function inSameRun(dates: readonly EventDate[], namesakes: readonly EventDate[]): string[] {
   const run = new Set(dates)
-  // The loop also visits what it adds.
+  // The loop also visits the items that it adds to the set.
   for (const { start } of run)
     for (const other of namesakes)
       if (!run.has(other) && Math.abs(Date.parse(other.start) - Date.parse(start)) <= pauseMs) run.add(other)

@@ -17,7 +17,7 @@ const text = productionText.times
 const { details } = eventsText
 const namedAtMost = 5
 
-/** When the sale opens and closes, and when the doors open: one change for the whole run. */
+/** Sets the sale's opening and closing times and the doors time for the whole run. */
 export function TimesCard({ production, onChanged }: { production: Production; onChanged(): Promise<void> }) {
   const { productionId } = production
   const timeZone = useTimeZone()
@@ -27,7 +27,7 @@ export function TimesCard({ production, onChanged }: { production: Production; o
     typedTimesOf(dates, timeZone),
   )
   const [skipped, setSkipped] = useState<string[]>([])
-  /** No date took the times. They then stay in the fields, which show how they were read. */
+  /** True if every date rejected the times. The fields then keep their values, to show how they were parsed. */
   const isRefused = useRef(false)
   const { state, run } = useAction(async () => {
     const times = changedTimes(seen, draft, timeZone)

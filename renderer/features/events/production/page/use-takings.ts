@@ -4,12 +4,12 @@ import { followReportingCopy, useReportingCopy } from '../../../../stores/report
 import { terminal } from '../../../../transport'
 import { useRead } from '../../../../ui/use-latest'
 
-/** The net sales of each date by its id, in its own currency. Undefined until the reports answer. */
+/** Net sales by event id, each in the event's own currency. Undefined until the report has loaded. */
 export type Takings = ReadonlyMap<unknown, number> | undefined
 
 export function useTakings(production: Production): Takings {
   const { productionId, dates } = production
-  // The first request opens the reporting copy, which answers only once it is made.
+  // The first request opens the reporting copy, which cannot respond until it has been built.
   useEffect(followReportingCopy, [])
   const isLive = useReportingCopy(({ phase }) => phase === 'live')
   const version = useMemo(() => [production, isLive], [production, isLive])

@@ -20,22 +20,22 @@ import type { EditorTool } from '../tools/tools'
 import type { Editor } from '../use-editor'
 import type { MapSelection } from './picking'
 
-/** What a drag needs of the map. A drag outlasts renders, so it asks for the editor again at its end. */
+/** The map interface used by a drag. A drag spans several renders, so it fetches the latest editor when it ends. */
 export interface DragMap {
   editor(): Editor
   view: MapViewport
   pick(at: Point): MapSelection | undefined
-  /** The box that has a handle for resizing, if there is one. */
+  /** The box that has a resize handle, if any. */
   resizable: BoundingBox | undefined
   showFrame(box: BoundingBox | undefined): void
-  /** Shifts the picture of the selection, without an edit. After a drop it stays until the new plan is painted. */
+  /** Offsets the selection's image without editing the plan. After a drop, the offset remains until the new plan is painted. */
   shift(by: Point, state: 'moving' | 'dropped' | 'cancelled'): void
 }
 
-/** The pointer holds a handle, and a move snaps into line, within this many pixels. */
+/** The distances, in pixels, for grabbing a handle and for snapping a move into line. */
 const reachPx = { handle: 10, snap: 6 }
 
-/** What a drag does, by what lies under its start: it draws, resizes, moves or selects. A finger on nothing pans. */
+/** Starts a drag that draws, resizes, moves or selects, depending on where it begins. A touch on empty space pans. */
 export function dragFrom(map: DragMap, startPx: Point, event: PointerEvent): Drag | undefined {
   const { view, resizable } = map
   const { placing, selection, isReadOnly, select } = map.editor()
@@ -96,7 +96,7 @@ function resizing(map: DragMap, { left, top }: BoundingBox): Drag {
   }
 }
 
-/** A move snaps to straight across, to straight down, and to the axis of the stage. */
+/** A move snaps to the horizontal, the vertical and the axis of the stage. */
 function moving(map: DragMap, selection: PlanSelection, start: Point): Drag {
   const before = map.editor().plan
   const stage = before.fixtures.find(

@@ -4,14 +4,14 @@ import { circle, cross, disc, dot, numbers, slash, square } from '../../../../se
 import type { DrawnPlan } from './drawn-plan'
 import { colourOf, inkOn } from './zone-colours'
 
-/** Half of a seat's width, and of the ring around a selected seat, in pitches. */
+/** The half-widths of a seat and of the ring around a selected seat, in pitches. */
 const half = { seat: 0.38, ring: 0.52 }
-/** From this pitch on (CSS pixels), seats show their numbers. */
+/** The minimum pitch, in CSS pixels, at which seats show their numbers. */
 const numbersFromPitch = 17
 
 /**
- * Draws each seat in the colour of its zone, with a mark for its kind.
- * @param selected draws only the seats that have a 1 here, each in a ring
+ * Draws each seat in the colour of its zone, with a symbol for its kind.
+ * @param selected if given, only the seats flagged with a 1 are drawn, each with a ring
  */
 export function zoneDrawing({ hall, plan, seatAt }: DrawnPlan, selected?: Uint8Array): SeatDrawing {
   const colours = plan.zones.map(zoneId => {
@@ -19,7 +19,7 @@ export function zoneDrawing({ hall, plan, seatAt }: DrawnPlan, selected?: Uint8A
     const zone = hall.zones[place]
     return zone && colourOf(zone, place)
   })
-  // The last group has the wheelchair places that lie on top of other seats.
+  // The last group holds the wheelchair spaces that overlap other seats.
   const onTop = colours.length
   const zoneAt = (index: number) => plan.zone[index] ?? 0
   const groupOf = (index: number) => (plan.badges.has(index) ? onTop : zoneAt(index))

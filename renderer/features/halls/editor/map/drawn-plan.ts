@@ -4,14 +4,14 @@ import { type Section, stagesAmong } from '#shared/halls/venue'
 import { type GridIndex, gridIndexOf } from '../../../../seat-map/grid-index'
 import { type SeatPlan, planOf, rowOf } from '../../../../seat-plan/plan'
 
-/** A hall's plan as the seat map draws it. The map knows a seat by its index, and the hall by its id. */
+/** A hall's plan in the form that the seat map draws. The map identifies seats by index, the hall by id. */
 export interface DrawnPlan {
   hall: HallPlan
   plan: SeatPlan
   grid: GridIndex
   seatAt(index: number | undefined): FoundSeat | undefined
   seatWith(seatId: string): FoundSeat | undefined
-  /** A 1 at the index of each of `seats`. */
+  /** Returns an array with a 1 at the index of each of `seats`. */
   flagsOf(seats: readonly FoundSeat[]): Uint8Array
   indexOf(seatId: string): number | undefined
 }
@@ -19,12 +19,12 @@ export interface DrawnPlan {
 interface DrawnSection {
   areaId: string
   section: Section
-  /** By slot. */
+  /** Indexed by slot. */
   seats: FoundSeat[]
   slots: Map<string, number>
 }
 
-/** An edit keeps the sections that it does not touch, so only the changed ones are converted again. */
+/** An edit preserves the identity of untouched sections, so only changed sections are converted again. */
 const converted = new WeakMap<PlanSection, DrawnSection>()
 
 function drawnSectionOf(of: PlanSection): DrawnSection {

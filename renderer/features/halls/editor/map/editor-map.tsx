@@ -36,7 +36,7 @@ import { useSelectionLayer } from './use-selection-layer'
 
 const corners = (box: BoundingBox | undefined): Point[] => (box ? pointsOf(cornersOf(box)) : [])
 
-/** The plan with its selection, the picture underneath and what a tool would draw. */
+/** Draws the plan with its selection, its background image and the current tool's preview. */
 export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Editor }) {
   const { plan: hall, drawn, placing, options, selection, seats, shapes } = editor
   const { plan, grid } = drawn
@@ -158,11 +158,11 @@ export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Ed
   )
 }
 
-/** Whether the cursor has left the selection, and needs a mark of its own. */
+/** Whether the cursor is outside the selection and needs its own marker. */
 const isApart = ({ cursor, seats, selection }: Editor) =>
   seats.length > 0 && !selection.seats.has(cursor?.seatId ?? '')
 
-/** A click selects. With Ctrl it adds or takes away, and with Shift it selects everything up to there. */
+/** A click selects, Ctrl+click toggles, and Shift+click selects a range. */
 function selectPicked(
   { drawn, cursor, selection, seats, select }: Editor,
   picked: MapSelection | undefined,

@@ -7,7 +7,7 @@ import { colourOf } from './zone-colours'
 const seat = <rect x="1.5" y="1.5" width="11" height="11" rx="3" />
 const round = <circle cx="7" cy="7" r="6" />
 
-/** The marks that the map draws on seats. */
+/** The symbols that the map draws on seats. */
 const seatIcons = {
   seat,
   wheelchair: (
@@ -54,7 +54,7 @@ export function SeatIcon({ name, colour }: { name: SeatIconName; colour?: string
   )
 }
 
-/** How many seats each zone has, and how many have each mark. */
+/** Counts the seats per zone and per symbol. */
 export function tallyOf(plan: HallPlan) {
   const zones = new Map<string | undefined, number>()
   const marks = { seat: 0, wheelchair: 0, companion: 0, 'restricted-view': 0, held: 0, removable: 0 }
@@ -83,7 +83,7 @@ export const hasMark = (seat: PlanSeat, mark: (typeof marks)[number]): boolean =
       ? seat.isRemovable === true
       : seat.kind === mark
 
-/** The zones and the marks that a plan uses, each with its number of seats. */
+/** The zones and symbols used in a plan, each with its seat count. */
 export function Legend({ plan }: { plan: HallPlan }) {
   const tally = useMemo(() => tallyOf(plan), [plan])
   const entry = (key: string, icon: ReactNode, name: string, seats = 0) =>

@@ -20,7 +20,7 @@ export function Outline({ points }: { points: readonly Point[] }) {
 
 export const BoxOutline = ({ box }: { box: BoundingBox }) => <Outline points={pointsOf(cornersOf(box))} />
 
-/** The handle at a box's bottom right corner. It is a line without length, so that it keeps its size on the screen. */
+/** The handle at a box's bottom right corner. It is drawn as a zero-length line, so that its on-screen size is constant. */
 export function Handle({ box }: { box: BoundingBox }) {
   const d = pathOf([{ x: box.right, y: box.bottom }])
   return (
@@ -34,7 +34,7 @@ export function Handle({ box }: { box: BoundingBox }) {
 /** Half of a seat's width. */
 const half = 0.38
 
-/** What a tool would draw. */
+/** A preview of the current tool's result. */
 export function SketchOutline({ sketch: { rows, outline } }: { sketch: Sketch }) {
   const seats = rows
     .flat()

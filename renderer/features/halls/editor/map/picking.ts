@@ -20,12 +20,12 @@ export interface MapSelection {
   seat?: FoundSeat
 }
 
-/** A line or a lone label is picked within this distance, in seat widths. */
+/** The hit distance for a line or a standalone label, in seat widths. */
 const lineReach = 0.6
 
 /**
- * What lies under a point: a seat, a row's letter, a section's name or a shape. Where seats are too small to aim at, a
- * seat stands for its section.
+ * Hit-tests a point for a seat, row letter, section name or shape. When seats are too small to click, hitting one picks
+ * its section.
  * @param clicks a double click picks a seat's row, and a triple click its section
  */
 export function pick(

@@ -2,7 +2,7 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import type { MapViewport } from '../../../../seat-map/map-view'
 import { classes } from '../../../../ui/classes'
 
-/** A drawing in the plan's own units that follows the camera. Its lines keep their width. */
+/** A layer drawn in plan units that follows the camera. Its line widths do not scale. */
 export function PlanLayer({
   view,
   className,

@@ -6,7 +6,7 @@ import { editorText } from '../../../../ui/text/later'
 export const nameOf = ({ section, row, seat }: FoundSeat): string =>
   planText.seatAt(section.name, row.label, seat.label)
 
-/** Everything that the plan says about a seat. */
+/** The full description of a seat. */
 export function wordsOf({ zones }: HallPlan, found: FoundSeat | undefined): SeatWords {
   if (!found) return { title: '', state: '' }
   const { seat } = found

@@ -3,7 +3,7 @@ import { type BoundingBox, cornersOf, isWithin, middleOf, pointsOf } from '#shar
 import { centred, framing, grown, type Size, toScreen } from '../../../../seat-map/camera'
 import type { MapViewport } from '../../../../seat-map/map-view'
 
-/** Something closer to an edge than this, in pixels, is out of sight; and so is something smaller than `least`. */
+/** In pixels. An object counts as out of view if it is within `edge` of an edge or smaller than `least`. */
 const sight = { edge: 16, least: 7 }
 
 /** Moves the camera as little as needed to show `box`. */

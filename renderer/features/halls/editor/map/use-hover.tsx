@@ -14,7 +14,7 @@ export function seatUnder({ plan, grid }: DrawnPlan, view: MapViewport, { x, y }
   return grid.nearest(x, y, Math.max(reach.pitches * plan.pitch, reach.pixels / view.camera.scale))
 }
 
-/** The point of the plan under an event of the map. */
+/** The plan coordinates of a pointer event on the map. */
 export function pointUnder(
   view: MapViewport,
   event: { clientX: number; clientY: number; currentTarget: Element },
@@ -23,7 +23,7 @@ export function pointUnder(
   return toPlan(view.camera, event.clientX - left, event.clientY - top)
 }
 
-/** The tip for the seat under the mouse, and the handlers that the map needs for it. */
+/** The tooltip for the seat under the mouse, and the map event handlers that drive it. */
 export function useHover(drawn: DrawnPlan, view: MapViewport | undefined, size: Size) {
   const [index, setIndex] = useState<number>()
   const hide = () => setIndex(undefined)

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { BoundingBox } from '#shared/halls/edits/geometry'
 import type { HallPlan } from '#shared/halls/plan'
 
-/** Where the picture lies on the plan. Its height is known once the browser has read it. */
+/** The background image's position on the plan. Its height is known once the browser has loaded it. */
 export function usePictureBox(picture: HallPlan['picture']): BoundingBox | undefined {
   const [proportion, setProportion] = useState<number>()
   const dataUrl = picture?.dataUrl

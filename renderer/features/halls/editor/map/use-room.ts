@@ -11,12 +11,12 @@ import {
 } from '#shared/halls/edits/geometry'
 import { grown, type Size, wholeVenue, zoomed } from '../../../../seat-map/camera'
 
-/** In seat widths: the free room around the plan, and the least that an empty plan offers. */
+/** The margin around the plan and the minimum size of an empty plan, in seat widths. */
 const margin = 1.5
 const least = { width: 30, height: 20 }
-/** The view is fitted again when it has become this many times too large. */
+/** The view is refitted when it is too large by this factor. */
 const tooLarge = 2
-/** The editor can be zoomed out to this part of the whole plan's size, to draw beside it. */
+/** The minimum zoom, as a fraction of the fitted plan's size. It leaves space to draw beside the plan. */
 const widestZoom = 0.35
 
 function roomFor(points: readonly Point[]): BoundingBox {
@@ -31,8 +31,8 @@ function roomFor(points: readonly Point[]): BoundingBox {
 }
 
 /**
- * The part of the plan that the editor shows as a whole. It stays while `points` are in it, so that the plan does not
- * jump with every edit.
+ * The region that the editor fits into view. It stays fixed while it contains `points`, so that the plan does not jump on
+ * every edit.
  */
 export function useRoom(points: readonly Point[]) {
   const fitted = roomFor(points)

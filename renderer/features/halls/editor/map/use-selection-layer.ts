@@ -8,8 +8,8 @@ import type { DragMap } from './drags'
 import { zoneDrawing } from './drawing'
 
 /**
- * Paints the selected seats on a canvas of their own, above the plan. A drag only shifts that canvas, so it costs the
- * same for one seat as for thousands.
+ * Paints the selected seats on a separate canvas above the plan. Dragging only offsets that canvas, so the cost is the
+ * same for one seat or thousands.
  */
 export function useSelectionLayer(
   { drawn, seats }: Editor,

@@ -16,7 +16,7 @@ const figures = {
   rowStep: { ...stepLimits.row, digits: 2, steps: ['rowsCloser', 'rowsApart'] },
 } as const
 
-/** How the selected rows lie. */
+/** Controls for arranging the selected rows. */
 export function ArrangeTab({ editor }: { editor: Editor }) {
   const { plan, selection, edit } = editor
   const shape = useMemo(() => shapeOf(plan, selection), [plan, selection])
@@ -42,7 +42,7 @@ export function ArrangeTab({ editor }: { editor: Editor }) {
   )
 }
 
-/** What can be done with any selection: turning, copying, flipping and removing. */
+/** The actions for any selection: rotate, copy, flip and remove. */
 export function Arranging({ editor, children }: { editor: Editor; children?: ReactNode }) {
   const { plan, selection, edit } = editor
   return (

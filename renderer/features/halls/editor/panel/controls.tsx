@@ -11,7 +11,7 @@ import type { Editor } from '../use-editor'
 /** A key as it is printed on a keyboard. */
 export const keyCap = (key: string): string => key.replace('Escape', 'Esc').replace('Shift+', '⇧')
 
-/** A click on a command's button. The keys go back to the plan, unless the command asks for a field. */
+/** The click handler for a command's button. The focus returns to the plan unless the command focuses a field. */
 export const pressing = (editor: Editor, command: EditorCommand) => () => {
   editor.mapRef.current?.focus()
   carryOut(editor, command)
@@ -30,14 +30,14 @@ export const Pair = ({ children }: { children: ReactNode }) => (
   <div className="grid grid-cols-2 items-start gap-2">{children}</div>
 )
 
-/** A list of `Line`s, which reach into the group's padding. */
+/** A list of `Line`s that extend into the group's padding. */
 export const Lines = ({ children }: { children: ReactNode }) => (
   <div className="-mx-1.5 -my-1 grid grid-cols-1">{children}</div>
 )
 
 interface LineProps {
   icon?: ReactNode
-  /** Shown before the key, such as a count. */
+  /** Text shown before the shortcut, such as a count. */
   aside?: string | undefined
   keys?: string | undefined
   isOn?: boolean | undefined
@@ -45,7 +45,7 @@ interface LineProps {
   children: ReactNode
 }
 
-/** One line of the panel that can be pressed. */
+/** A clickable line in the panel. */
 export function Line({ icon, aside, keys, isOn, onClick, children }: LineProps) {
   return (
     <button
@@ -64,7 +64,7 @@ export function Line({ icon, aside, keys, isOn, onClick, children }: LineProps) 
   )
 }
 
-/** The line of a command, with its key. */
+/** The line for a command, with its shortcut. */
 export function CommandLine({
   editor,
   command,
@@ -75,12 +75,12 @@ export function CommandLine({
 
 export interface EditFieldProps extends Omit<TextFieldProps, 'onValue' | 'error'> {
   editor: Editor
-  /** Why the typed text cannot be taken. */
+  /** Returns the validation error for the typed text, if any. */
   problemOf?(typed: string): string | undefined
   onDone(typed: string): void
 }
 
-/** A field that makes one edit, at Enter or when it is left. Escape keeps the old value. */
+/** A field that commits one edit on Enter or blur. Escape restores the old value. */
 export function EditField({ editor, value, problemOf, onDone, ...field }: EditFieldProps) {
   const [typed, setTyped] = useState<string>()
   const error = typed === undefined ? undefined : problemOf?.(typed.trim())
@@ -114,7 +114,7 @@ interface FigureFieldProps extends Omit<EditFieldProps, 'value' | 'onDone' | 'pr
   onDone(value: number): void
 }
 
-/** An `EditField` for a number. It takes a decimal point or a decimal comma. */
+/** An `EditField` for a number. It accepts a decimal point or a decimal comma. */
 export function FigureField({ value, least, most, digits = 0, onDone, ...field }: FigureFieldProps) {
   const form = digits === 0 ? /^-?\d+$/ : /^-?\d*[.,]?\d+$/
   const read = (typed: string) => (form.test(typed) ? Number(typed.replace(',', '.')) : Number.NaN)

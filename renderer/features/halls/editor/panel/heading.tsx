@@ -14,7 +14,7 @@ export function Heading({ title, children }: { title: string; children?: ReactNo
   )
 }
 
-/** Which seats are selected, as closely as a few words can say. */
+/** A short description of the selected seats. */
 export function titleOf(seats: readonly FoundSeat[]): string {
   const [first, last] = [seats[0], seats.at(-1)]
   if (!first || !last) return ''

@@ -15,7 +15,7 @@ const text = editorText.labels
 
 const needed = (typed: string) => (typed === '' ? editorText.notices.noLabel : undefined)
 
-/** The labels of the selected seats and of their rows. Every change is applied at once. */
+/** The labels of the selected seats and their rows. Changes apply immediately. */
 export function LabelsTab({ editor }: { editor: Editor }) {
   const { plan, selection, seats, options, edit, setOptions } = editor
   const [isFromBack, setFromBack] = useState(false)

@@ -16,7 +16,7 @@ import { Group, Line, Lines } from './controls'
 import { Heading, titleOf } from './heading'
 import { Zones } from './zones'
 
-/** What the plan has. Each line selects what it names. */
+/** A summary of the plan's contents. Clicking a line selects those items. */
 export function Overview({ editor }: { editor: Editor }) {
   const { plan, seats, isReadOnly } = editor
   const tally = useMemo(() => tallyOf(plan), [plan])

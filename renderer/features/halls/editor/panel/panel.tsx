@@ -6,7 +6,7 @@ import { SeatsPanel } from './seats-panel'
 import { PicturePanel, ShapesPanel } from './shapes-panel'
 import { ToolPanel } from './tool-panel'
 
-/** What can be done with the tool or the selection; without either, what the plan has. */
+/** Shows the options for the current tool or selection, or the plan overview if there is neither. */
 export function Panel({ editor }: { editor: Editor }) {
   return (
     <aside

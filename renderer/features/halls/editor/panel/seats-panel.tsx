@@ -12,7 +12,7 @@ import { SellTab } from './sell-tab'
 
 const tabs = { sell: SellTab, arrange: ArrangeTab, labels: LabelsTab, section: SectionTab }
 
-/** What can be done with the selected seats. Their keys work whichever tab is open. */
+/** The actions for the selected seats. Their shortcuts work whichever tab is open. */
 export function SeatsPanel({ editor }: { editor: Editor }) {
   const Open = tabs[editor.tab]
   return (

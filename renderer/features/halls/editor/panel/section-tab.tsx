@@ -11,7 +11,7 @@ import { CommandLine, EditField, Group, Lines, Pair } from './controls'
 
 const text = editorText.section
 
-/** The section of the selected seats, and the way into another one. */
+/** Shows the selected seats' section, and lets the user move them to another. */
 export function SectionTab({ editor }: { editor: Editor }) {
   const { plan, selection, seats, edit } = editor
   const section = common(seats, found => found.section)
@@ -58,7 +58,7 @@ export function SectionTab({ editor }: { editor: Editor }) {
   )
 }
 
-/** The name, level and door of a section or a standing area. */
+/** The name, tier and door of a section or a standing area. */
 export function AreaFields({ editor, area }: { editor: Editor; area: PlanSection | StandingArea }) {
   const { plan, edit } = editor
   const change = (fields: Parameters<typeof withArea>[2]) => edit(withArea(plan, area.areaId, fields))

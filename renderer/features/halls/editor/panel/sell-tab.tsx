@@ -119,10 +119,10 @@ export function SellTab({ editor }: { editor: Editor }) {
   )
 }
 
-/** The value of a choice in which the selected seats differ. */
+/** The placeholder value for a field when the selected seats have different values. */
 const mixed = 'mixed'
 
-/** A choice with the key that steps through it. */
+/** A field with a shortcut that cycles through its options. */
 function Keyed({ label, keys, children }: { label: string; keys: string; children: ReactNode }) {
   return (
     <div className="grid grid-cols-[1fr_--spacing(37)_auto] items-center gap-2">

@@ -77,7 +77,7 @@ function SizeField({ editor, side, value }: { editor: Editor; side: 'width' | 'h
   )
 }
 
-/** The picture under the plan. */
+/** The panel for the plan's background image. */
 export function PicturePanel({ editor, width }: { editor: Editor; width: number }) {
   return (
     <>

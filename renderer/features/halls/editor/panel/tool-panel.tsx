@@ -21,7 +21,7 @@ import { Heading } from './heading'
 import { NumberingFields } from './labels-tab'
 import { CapacityField } from './shapes-panel'
 
-/** How the tool in hand is used, and what it draws. */
+/** Instructions and options for the current tool. */
 export function ToolPanel({ editor, placing }: { editor: Editor; placing: Placing }) {
   const { plan, options } = editor
   const { tool } = placing

@@ -17,12 +17,12 @@ const text = editorText.zones
 
 interface ZonesProps {
   editor: Editor
-  /** How many seats each zone has. Without it, the zones show the keys that paint with them. */
+  /** The seat count per zone. If omitted, each zone shows its shortcut instead. */
   seatsOf?: ReadonlyMap<string | undefined, number>
   onZone(zone: Zone, place: number): void
 }
 
-/** The plan's price zones. Each can be opened, to change its name and colour. */
+/** The plan's price zones. Each can be expanded to edit its name and colour. */
 export function Zones({ editor, seatsOf, onZone }: ZonesProps) {
   const { plan, seats, isReadOnly, openZone } = editor
   const painted = common(seats, ({ seat }) => seat.zone)
@@ -71,7 +71,8 @@ function ZoneFields({ editor, zone, place }: { editor: Editor; zone: Zone; place
   const onColour = useEffectEvent(() =>
     edit(withZone(plan, zone.zoneId, { colour: colourRef.current?.value })),
   )
-  // React's `onChange` fires for every colour that the pointer passes; the browser's fires once, for the chosen one.
+  // React's `onChange` fires for every colour that the pointer passes over; the native event fires only for the final
+  // choice.
   useEffect(() => {
     const input = colourRef.current
     input?.addEventListener('change', onColour)

@@ -6,14 +6,17 @@ import { editorText } from '../../../../ui/text/later'
 import type { Editor } from '../use-editor'
 
 const fileBytesAtMost = 50_000_000
-/** The longer side of a stored picture, in pixels. The plan is saved after every edit, and the picture with it. */
+/** Candidate sizes for a stored image's longer side, in pixels. The image is saved with the plan after every edit. */
 const sides = [1_800, 1_200, 800, 400]
-/** The width of a picture under a plan that is still narrower, in seat widths. */
+/** The minimum width of a background image, in seat widths. */
 const leastWidth = 36
 
 export const thePicture = selectionOf([], [pictureId])
 
-/** Lays a picture file under the plan, or says why it cannot. `latest` gives the editor after the file has been read. */
+/**
+ * Sets an image file as the plan's background, or reports why it cannot. `latest` returns the current editor once the
+ * file has been read.
+ */
 export async function layUnder(latest: () => Editor, file: File): Promise<void> {
   const dataUrl = file.size > fileBytesAtMost ? undefined : await scaledDown(file).catch(() => undefined)
   const { plan, drawn, edit, say } = latest()
@@ -26,7 +29,7 @@ function placeUnder(bounds: BoundingBox) {
   return { x: onPlan((bounds.left + bounds.right - width) / 2), y: onPlan(bounds.top), width }
 }
 
-/** @throws if the file is no picture that the browser can read */
+/** @throws if the browser cannot decode the file as an image */
 async function scaledDown(file: File): Promise<string | undefined> {
   const image = await createImageBitmap(file)
   const canvas = document.createElement('canvas')

@@ -11,10 +11,10 @@ import { emptyPlan } from '#shared/halls/plan'
 import type { Editor } from '../use-editor'
 import { type Placing, sketchOf, type EditorTool } from './tools'
 
-/** The room between the plan and a new thing that is put beside it, in seat widths. */
+/** The gap between the plan and a new object placed beside it, in seat widths. */
 const gap = 3 * usualStep.row
 
-/** Takes up a tool. It points at a free spot, so that Enter alone gives a good result. */
+/** Selects a tool and positions it on an empty spot, so that just pressing Enter gives a sensible result. */
 export function takeTool(editor: Editor, tool: EditorTool): void {
   editor.setPlacing({ tool, at: freeSpot(editor, tool), isByKey: true })
   editor.say(undefined)
@@ -36,7 +36,7 @@ function freeSpot({ drawn, seats, options }: Editor, tool: EditorTool): Point {
   return { x: middle.x, y: bounds.bottom + gap - box.top }
 }
 
-/** Changes the tool's options. A tool that the keyboard has put at a free spot moves to the spot that is free now. */
+/** Changes the tool's options. If the tool was positioned by keyboard, it moves to a spot that is empty with the new options. */
 export function setToolOptions(editor: Editor, changed: Partial<Editor['options']>): void {
   const { placing } = editor
   editor.setOptions(changed)
@@ -46,10 +46,10 @@ export function setToolOptions(editor: Editor, changed: Partial<Editor['options'
   editor.setPlacing({ ...placing, at: plus(placing.at, plus(now, before, -1)) })
 }
 
-/** These tools stay chosen after a click, because they are used many times in a row. */
+/** These tools stay selected after a click, because they are often used repeatedly. */
 const repeated: readonly EditorTool[] = ['seat', 'table', 'pillar']
 
-/** Draws what the tool shows, and selects it. */
+/** Adds the tool's preview to the plan and selects it. */
 export function place(editor: Editor, placing: Placing): void {
   const { plan, selection } = sketchOf(editor.plan, placing, editor.options).draw()
   if (placing.tool === 'caption') editor.ask('name', () => editor.edit(plan, selection))

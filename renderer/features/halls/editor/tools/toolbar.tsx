@@ -34,7 +34,7 @@ const icons = {
   stage: Presentation,
 } satisfies Partial<Record<EditorTool, LucideIcon>>
 
-/** The tools that draw, and the field that selects by label. */
+/** The drawing tools, and the field for selecting by label. */
 export function Toolbar({ editor, latest }: { editor: Editor; latest: () => Editor }) {
   const { placing, selection, isReadOnly } = editor
   const isAtPicture = !placing && selection.shapes.has(pictureId)
@@ -83,7 +83,7 @@ export function Toolbar({ editor, latest }: { editor: Editor; latest: () => Edit
   )
 }
 
-/** Selects while the manager types. Enter hands the keys back to the plan. */
+/** Updates the selection as the manager types. Enter returns the focus to the plan. */
 function FindField({ editor }: { editor: Editor }) {
   const [typed, setTyped] = useState('')
   function search(value: string) {

@@ -51,19 +51,19 @@ export const toolKeys = {
 } as const
 export type EditorTool = keyof typeof toolKeys
 
-/** These tools share one button of the toolbar. */
+/** These tools share one toolbar button. */
 export const objectTools: readonly EditorTool[] = ['pillar', 'desk', 'caption']
 
-/** A tool above the plan: it points at `at`, and has been dragged there if it has a `from`. */
+/** A tool positioned on the plan at `at`. `from` is set if it was dragged there. */
 export interface Placing {
   tool: EditorTool
   at: Point
   from?: Point
-  /** The keyboard put it there, so the map has to bring it into sight. */
+  /** The tool was positioned by keyboard, so the map must scroll it into view. */
   isByKey?: boolean
 }
 
-/** The choices for a section that are no `areaId`. No id has a colon. */
+/** Special section choices. They cannot clash with an `areaId`, because ids contain no colons. */
 export const nearestSection = ':nearest'
 export const newSection = ':new'
 
@@ -91,12 +91,12 @@ export const usualOptions: ToolOptions = {
   capacity: 100,
 }
 
-/** The most that one stroke of a tool draws. */
+/** The limits for a single use of a tool. */
 export const drawnAtMost = { rows: 100, seats: 500, tableSeats: 40 }
 
 export const letteringOf = ({ skipsIAndO }: ToolOptions) => ({ without: skipsIAndO ? ['I', 'O'] : [] })
 
-/** What a tool would draw, and the edit that draws it. */
+/** A tool's preview, and the edit that applies it. */
 export interface Sketch {
   rows: readonly (readonly Point[])[]
   outline: readonly Point[]
@@ -163,7 +163,7 @@ function rowsIn(box: BoundingBox, { curve }: ToolOptions): NewSeatLayout {
   return blockAt(middle, { rows, seats, curve })
 }
 
-/** New seats join the section that has a seat within this distance, in seat widths. Tables stand further apart. */
+/** New seats join a section that has a seat within this distance, in seat widths. Tables are spaced further apart. */
 const joinsWithin = { rows: 3, table: 6 }
 
 function seated(plan: HallPlan, seating: NewSeatLayout, options: ToolOptions): Sketch {
@@ -187,7 +187,7 @@ function seated(plan: HallPlan, seating: NewSeatLayout, options: ToolOptions): S
   return { rows, outline: table ?? [], draw }
 }
 
-/** The section for a new table: `near` if it has tables, else the last one that has. */
+/** The section for a new table: `near` if it has tables, otherwise the last section that does. */
 const withTables = ({ sections }: HallPlan, near: PlanSection | undefined) =>
   [...sections, near].findLast(section => section?.rows.some(row => row.isTable))
 
@@ -202,7 +202,7 @@ function singleSeat(plan: HallPlan, at: Point, options: ToolOptions): Sketch {
   return { rows: [[inRow.at]], outline: [], draw: () => withSeatBeside(plan, inRow.beside, inRow.at) }
 }
 
-/** A dragged aisle that is off by less than this part of its length becomes upright or level. */
+/** A dragged aisle snaps to vertical or horizontal if it is off by less than this fraction of its length. */
 const straightens = 0.12
 
 function aisle(plan: HallPlan, at: Point, from: Point | undefined): Sketch {

@@ -17,7 +17,7 @@ export const customersText = {
   fields: {
     name: 'Name',
     email: 'Email',
-    phone: 'Telephone',
+    phone: 'Phone',
     language: 'Language',
     address: 'Postal address',
     postalCode: 'Postcode',

@@ -186,7 +186,7 @@ export const eventsText = {
     clean: 'All changes saved.',
     cancelled: 'A cancelled event cannot be changed.',
     dirty: 'You have unsaved changes.',
-    saved: 'Saved for all tills.',
+    saved: 'Saved. The change applies at every till.',
     save: 'Save changes',
     discard: 'Discard',
     saveDraft: 'Save as draft',

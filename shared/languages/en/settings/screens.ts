@@ -12,7 +12,7 @@ export const settingsText = {
   },
   changes: 'Changes',
   notInForce: (cards: string) => `Not saved yet: ${cards}`,
-  saved: 'Saved for all tills.',
+  saved: 'Saved. The change applies at every till.',
   savedHere: 'Saved for this till.',
   save: 'Save',
   again: 'Try again',

@@ -18,7 +18,7 @@ test(
     await page.getByLabel('Name, email or phone').fill('Ottilie <b>Brückner')
     await keyboard.press('Alt+n')
     await page.getByLabel('Language').selectOption('de')
-    await page.getByLabel('Telephone').fill('030 5550199')
+    await page.getByLabel('Phone').fill('030 5550199')
     await keyboard.press('Enter')
     await expect(title).toHaveText('Ottilie <b>Brückner')
 

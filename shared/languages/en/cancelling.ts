@@ -99,7 +99,7 @@ export const cancellingText = {
   keptOf: (kept: number, all: number) => `${kept} of ${all} kept`,
   columns: {
     name: 'Name',
-    phone: 'Telephone',
+    phone: 'Phone',
     email: 'Email',
     number: 'Order',
     tickets: 'Tickets',

@@ -1,11 +1,11 @@
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-// No test serves phones, guests or programs beyond this computer.
+// Tests never accept connections from phones, customers or programs outside this computer.
 process.env.TICKETCD_SERVE_AT = '127.0.0.1'
 
 const chaos = 'electron/tools/chaos/**/*.{etcd,long}.test.ts'
-/** The tests with one node that `npm test` runs. All others belong to `npm run test:long`. */
+/** The single-node tests that `npm test` runs. All others belong to `npm run test:long`. */
 const engine = [
   'cluster/etcd/*/*',
   'data/replica/*',
@@ -18,14 +18,14 @@ const engine = [
   'services/selling/{places,time}/*',
 ].map(name => `electron/${name}.etcd.test.ts`)
 const named = (suffix: string) => `{shared,electron,renderer,resources,e2e}/**/*.${suffix}.test.ts`
-/** What takes milliseconds can take seconds on a busy machine. */
+/** Operations that normally take milliseconds can take seconds on a busy machine. */
 const expect = { poll: { timeout: 15_000 } }
 const seeded = 'electron/tools/testing/seed-each-test.ts'
 
-/** Small files that run long. On a fresh checkout, vitest would run the largest files first and these last. */
+/** Small files that take a long time. On a fresh checkout, vitest would run the largest files first and these last. */
 const slow = /(cluster-went-back|released-folders|packed)\.\w+\.test\.ts$/
 
-/** Begins with the slow files, so that no worker finishes one of them while the others are idle. */
+/** Runs the slow files first, so that one worker is not left finishing one while the others are idle. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification) => (slow.test(moduleId) ? 0 : 1)
@@ -66,14 +66,14 @@ export default defineConfig({
           name: 'unit',
           include: ['{shared,electron,renderer,resources,e2e}/**/*.test.{ts,tsx,mjs}'],
           exclude: [named('{alone,etcd,long,built,wine,soak}'), '**/node_modules/**'],
-          // A process for each small file takes longer than all their tests.
+          // Starting a process for each small file would take longer than the tests themselves.
           isolate: false,
           setupFiles: seeded,
           expect,
           testTimeout: 30_000,
         },
       },
-      // For a file that needs a process which no other test has used.
+      // For files that need a fresh process.
       { test: { name: 'alone', include: [named('alone')], setupFiles: seeded, testTimeout: 30_000 } },
       withEtcd('engine', 1, engine),
 
@@ -81,7 +81,7 @@ export default defineConfig({
       withEtcd('etcd', 1, [named('etcd')], engine),
       // Several nodes, killed processes, sweeps and mail servers.
       withEtcd('long', 2),
-      // A chaos test runs alone, because it gets too little done on a busy machine.
+      // Chaos tests run alone, because they get too little done on a busy machine.
       {
         test: {
           name: 'chaos',

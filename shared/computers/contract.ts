@@ -9,16 +9,19 @@ const id = z.string().max(100)
 const done = z.looseObject({})
 const changes = writes('admin').errors(refusing('COMPUTERS_REFUSED'))
 
-/** Which computers keep the venue's data. Each change returns at once, and `standstill.house` shows how it goes on. */
+/**
+ * Manages the computers that store the venue's data. Each change returns immediately; `standstill.topology` shows its
+ * progress.
+ */
 export const computersContract = {
-  /** With one vote, `main` gets it: by default this computer if it votes, else the one that leads. */
+  /** With one vote, `main` is the voting node. It defaults to this computer if it votes, otherwise to the leader. */
   setVotes: changes.input(z.strictObject({ votes: z.literal([1, 3]), main: id.optional() })).output(done),
   setKeepsData: changes.input(z.strictObject({ id, keepsData: z.boolean() })).output(done),
-  /** Shuts a computer out, and opens an invitation for its successor, which `invitations.state` shows. */
+  /** Revokes a computer's access and opens an invitation for its replacement, shown by `invitations.state`. */
   replace: changes.input(z.strictObject({ id })).output(done).errors(refusing('ADDRESS_UNUSABLE')),
-  /** Shuts a computer out, and revokes the keys with which it signed tickets. */
+  /** Revokes a computer's access and its ticket signing keys. */
   reportStolen: changes.input(z.strictObject({ id })).output(done),
-  /** Kills a computer's node for ten seconds. Answers when it is back, with the longest pause in selling. */
+  /** Kills a computer's node for ten seconds. Once it is back, returns the longest pause in sales. */
   drill: changes
     .input(z.strictObject({ id }))
     .output(z.looseObject({ pauseMs: z.number() }))
@@ -27,22 +30,22 @@ export const computersContract = {
 
 const decides = writes('anyone').errors(refusing('COMPUTERS_REFUSED'))
 
-/** What works at a till while nobody can sign in, even before it has started. */
+/** Procedures available while sign-in is impossible, even before the till has finished starting. */
 export const standstillContract = {
   topology: reads('anyone').output(eventIterator(topology)),
-  /** Answers the stop `asking` for all computers: nobody has taken over. */
+  /** Resolves the `asking` stop on all computers by confirming that no failover has happened. */
   sellHere: decides.output(done),
-  /** Looks for the other computers at an address or name that a person has typed. */
+  /** Looks for the other computers at an address or host name entered by the user. */
   lookAt: decides.input(z.strictObject({ host: z.string().regex(/^[\w.-]{1,200}$/) })).output(done),
   /**
-   * Checks a manager's or an admin's password against what this till last knew. For a quarter of an hour, while selling
-   * is stopped, the page may then take over, restore (`rescue.*`) and enter a new code (`access.*`).
+   * Checks a manager's or admin's password against this till's cached data. For the next 15 minutes, while sales are
+   * stopped, the page may fail over, restore (`rescue.*`) and enter a new code (`access.*`).
    */
   unlock: decides
     .input(z.strictObject({ username: z.string().max(200), password: z.string().max(1_000) }))
     .output(done)
     .errors(refusing('SIGN_IN_PAUSED')),
-  /** Makes this computer the main one. Answers when its node leads. */
+  /** Makes this computer the primary. Resolves once its node is the leader. */
   takeOver: decides.output(done),
   ...savedPacksContract,
 }

@@ -1,4 +1,4 @@
-/** What people call a computer: its till's name, or else its till's number and its name in the network. */
+/** A computer's display name: its till's name, falling back to the till number and host name. */
 export function computerName({
   host,
   till,

@@ -1,33 +1,33 @@
 import { z } from 'zod'
 
 const reason = z.enum([
-  /** No computer was invited to keep the data yet. */
+  /** No computer has been invited to store the data yet. */
   'not-shared',
-  /** The venue has no such computer any more. */
+  /** The computer is no longer part of the cluster. */
   'unknown',
-  /** A computer cannot shut itself out. */
+  /** A computer cannot revoke its own access. */
   'itself',
-  /** Selling would stop without `detail`. */
+  /** Sales would stop without the computer `detail`. */
   'needed',
-  /** Three votes need three computers that keep data and are on. */
+  /** Three voting nodes require three running computers that store data. */
   'too-few',
-  /** The computer `detail` is silent, or none was found at the address `detail`. */
+  /** The computer `detail` is unreachable, or no computer was found at the address `detail`. */
   'silent',
   /** The computer `detail` has no copy of the data. */
   'no-data',
-  /** No take-over: the computer `detail` answers, and sells. */
+  /** Failover refused: the computer `detail` is reachable and selling. */
   'sells',
-  /** No take-over here: the computer `detail` has more. */
+  /** Failover to this computer refused: the computer `detail` has newer data. */
   'further',
-  /** This computer votes, so it cannot leave for another venue. */
+  /** This computer is a voting node, so it cannot leave to join another venue. */
   'votes',
-  /** This computer's etcd is older than the venue's, which is `detail` and could not be fetched. */
+  /** This computer's etcd is older than the cluster's version (`detail`), which could not be downloaded. */
   'older-etcd',
-  /** A take-over or restore is under way. */
+  /** A failover or restore is in progress. */
   'busy',
-  /** The name or the password is wrong, or is not a manager's or an admin's. */
+  /** The username or password is wrong, or the user is not a manager or admin. */
   'password',
-  /** `detail` says why, in the system's words. */
+  /** `detail` holds the system's error message. */
   'failed',
 ])
 export type ComputersReason = z.infer<typeof reason>

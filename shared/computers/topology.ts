@@ -1,13 +1,13 @@
 import { z } from 'zod'
 
 /**
- * How a computer's node is:
- * - `copying`: it is new, and does not have everything yet;
- * - `waiting`: it runs, and has found no leader;
- * - `asking`: it stays down, because somebody may have taken over while it was off;
- * - `stopped`: it is about to start, or a drill has stopped it;
- * - `lost`: its data is gone or older than it was, so it must copy everything again;
- * - `failing`: it does not start.
+ * The state of a computer's node:
+ * - `copying`: new and not yet in sync;
+ * - `waiting`: running, but has not found a leader;
+ * - `asking`: kept down, because a failover may have happened while it was off;
+ * - `stopped`: about to start, or stopped by a drill;
+ * - `lost`: its data is missing or was rolled back, so it needs a full resync;
+ * - `failing`: fails to start.
  */
 export const nodeState = z.enum([
   'leads',
@@ -23,80 +23,80 @@ export type NodeState = z.infer<typeof nodeState>
 
 const computer = z.object({
   id: z.string(),
-  /** The name of its till, such as `Office`; or `T02 (foyer-pc)` while that has none. */
+  /** Its till's name, such as `Office`, or `T02 (foyer-pc)` if the till has no name yet. */
   name: z.string(),
   /** Absent until its till has started once. */
   till: z.string().optional(),
   isThis: z.boolean(),
-  /** The main computer is the only `voter`. A computer is a `copy` once it has everything. */
+  /** The primary is the only `voter`. A computer becomes a `copy` (standby) once it is in sync. */
   role: z.enum(['voter', 'copy', 'till']),
-  /** It stays in the venue, so it may become the copy or get a vote. */
+  /** The computer stays on site, so it may become the standby or a voting node. */
   keepsData: z.boolean(),
   isOn: z.boolean(),
-  /** When this computer last heard it; only while it is silent. */
+  /** When it was last seen by this computer. Set only while it is unreachable. */
   heardAt: z.string().optional(),
   address: z.string().optional(),
   version: z.string().optional(),
-  /** Absent while it is silent, or has no node. */
+  /** Absent if the computer is unreachable or has no node. */
   node: nodeState.optional(),
-  /** A drill keeps its node stopped. */
+  /** Its node is stopped for a drill. */
   isInDrill: z.boolean().optional(),
-  /** Why its node is `failing`, in etcd's or the system's words. */
+  /** The etcd or system error message if its node is `failing`. */
   problem: z.string().optional(),
-  /** How many changes its node lacks. */
+  /** How many changes its node is behind. */
   behind: z.number().optional(),
-  /** The ids of the computers that it has a link to. */
+  /** The ids of the computers it is connected to. */
   reaches: z.array(z.string()),
-  /** It sells only through the computer that invited it. Where `isShared`, an update of that till ends this. */
+  /** It can sell only through the computer that invited it. If `isShared`, updating that till removes this restriction. */
   isThroughFirst: z.boolean().optional(),
 })
 export type VenueComputer = z.infer<typeof computer>
 
 const names = z.array(z.string())
 
-/** Why nobody can sell here. */
+/** The reason why sales are stopped on this computer. */
 const stop = z.discriminatedUnion('is', [
-  /** Selling starts by itself in a moment. */
+  /** Sales will start automatically in a moment. */
   z.object({ is: z.literal('starting') }),
   /** Selling starts when `needed` of these computers are switched on. */
   z.object({ is: z.literal('switch-on'), names, needed: z.number() }),
-  /** Enough computers are on, but these are silent, and somebody may have taken over there `since` then. */
+  /** Enough computers are on, but these are unreachable and may have had a failover after `since`. */
   z.object({ is: z.literal('asking'), names, since: z.string().optional() }),
-  /** These computers are on, and their data is lost or does not start. Only a take-over or a restore helps. */
+  /** These computers are on, but their data is lost or their nodes fail to start. A failover or restore is required. */
   z.object({ is: z.literal('damaged'), names }),
-  /** This computer takes over, or restores a backup. */
+  /** This computer is performing a failover or restoring a backup. */
   z.object({ is: z.literal('taking-over') }),
   /** This computer was replaced or reported stolen. It needs a new code. */
   z.object({ is: z.literal('shut-out') }),
-  /** This computer's disk is a clone of one that runs. It needs a code of its own. */
+  /** This computer's disk is a clone of a running computer's. It needs its own code. */
   z.object({ is: z.literal('clone') }),
 ])
 export type Stop = z.infer<typeof stop>
 
-/** The computers of a venue, as one of them sees them. */
+/** A venue's computers, as seen from one of them. */
 export const topology = z.object({
-  /** One computer has the data; a main computer and a copy; a vote each; or a cluster that `others` run. */
+  /** The setup: a single computer, a primary with a standby, three voting nodes, or an externally managed cluster (`others`). */
   way: z.enum(['one', 'copy', 'three', 'others']),
-  /** A computer was invited to keep the data. Only then do `computers.*`, `takeOver` and `sellHere` work. */
+  /** A computer has been invited to store the data. Required for `computers.*`, `takeOver` and `sellHere`. */
   isShared: z.boolean(),
   canSell: z.boolean(),
-  /** How many computers may fail now, whichever they are, while selling goes on. */
+  /** The current fault tolerance: how many computers, in any combination, can fail without stopping sales. */
   mayFail: z.number(),
-  /** What the venue has chosen. The voters may be fewer, while it changes or lacks a computer. */
+  /** The configured number of voting nodes. There may be fewer during a change or while a computer is missing. */
   votes: z.literal([1, 3]),
-  /** A computer is joining, or votes are moving. */
+  /** A computer is joining, or the voting nodes are changing. */
   isChanging: z.boolean(),
-  /** Three computers keep data, and nobody has said yet whether two of them are always on. */
+  /** Three computers store data, and the venue has not yet confirmed whether two of them are always on. */
   asksForVotes: z.boolean(),
   computers: z.array(computer),
-  /** Those that were replaced or reported stolen, and have not joined again. */
+  /** Computers that were replaced or reported stolen and have not rejoined. */
   shutOut: z.array(computer.pick({ id: true, name: true, till: true })).optional(),
   stop: stop.optional(),
-  /** While no computer leads: the one that can take over, and `until` when it has everything. */
+  /** While there is no leader: the failover candidate, whose data is complete up to `until`. */
   heir: z.object({ name: z.string(), isThis: z.boolean(), until: z.string().optional() }).optional(),
 })
 export type Topology = z.infer<typeof topology>
 
-/** One of three computers with a vote is gone, and none has come in its place. The two others must both be on. */
+/** Whether one of three voting nodes is gone and has not been replaced, so that the other two must both be on. */
 export const lacksThirdVoter = (computers: readonly Pick<VenueComputer, 'role'>[] = []): boolean =>
   computers.filter(({ role }) => role === 'voter').length === 2

@@ -19,8 +19,8 @@ import { waitingActions } from '../waiting/actions'
 export { basketEnded } from '../selling/actions'
 
 /**
- * Everything that the audit trail records: each action with the shape of its detail. A record is never changed or
- * deleted, so a detail names people by their username and never by their name.
+ * Every action in the audit trail, with the schema of its detail. Records are never changed or deleted, so a detail
+ * identifies people by username, never by name.
  */
 export const actions = {
   ...orderActions,
@@ -47,7 +47,7 @@ export const orderActionNames = Object.keys(orderActions) as OrderActionName[]
 
 export type Detail<Name extends ActionName> = z.infer<(typeof actions)[Name]>
 
-/** One of these actions with its detail, as it is written. */
+/** One of these actions with its detail, in the form it is written. */
 export type AuditAction<Name extends ActionName = ActionName> = {
   [Own in Name]: { action: Own; detail: Detail<Own> }
 }[Name]
@@ -62,7 +62,7 @@ export function isAction<Name extends ActionName>(
 
 const readers = new Map<ActionName, z.ZodType>()
 
-/** The detail of a stored record, if it is one of these actions. An earlier release may have left any field out. */
+/** The detail of a stored record, if it is one of these actions. Any field may be missing in records from earlier releases. */
 export function detailOf<Name extends ActionName>(
   { action, detail }: { action: string; detail: unknown },
   ...names: Name[]

@@ -1,4 +1,4 @@
-/** The domains of the contract, by the names under which a page calls them. */
+/** The contract's domains, under the names that pages use to call them. */
 
 export { apiKeysContract as apiKeys } from '../api/keys-contract'
 export { venueServerContract as venueServer } from '../api/server-contract'

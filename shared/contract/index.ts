@@ -1,8 +1,8 @@
 import type { ContractRouterClient } from '@orpc/contract'
 import * as domains from './domains'
 
-/** Everything a page may ask of its terminal. */
+/** Every procedure that a page can call on its terminal. */
 export const contract: typeof domains = { ...domains }
 
-/** The typed client a page holds; every call rejects with a refusal of the contract or with a broken connection. */
+/** A page's typed client. A call rejects only with one of the contract's refusals or a connection error. */
 export type TerminalClient = ContractRouterClient<typeof contract>

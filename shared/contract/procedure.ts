@@ -8,9 +8,9 @@ import { refusing } from './refusals'
 export interface ProcedureMeta {
   needs: RequiredRole
   writes: boolean
-  /** The step that a supervisor's `approval` in its input must have been given for. */
+  /** The step that the supervisor's `approval` in the input must cover. */
   step?: StepName
-  /** An offline service serves it, also while the terminal is not up. */
+  /** Served by an offline service, so it works even while the terminal is down. */
   isOfOfflineService?: true
 }
 
@@ -29,25 +29,25 @@ const base = oc
     ),
   )
 
-/** A procedure that only reads. */
+/** A read-only procedure. */
 export const reads = (needs: RequiredRole) => base.meta({ needs, writes: false })
 
-/** A procedure that changes the cluster, and so may end without a known outcome. */
+/** A procedure that writes to the cluster, so its outcome may be unknown. */
 export const writes = (needs: RequiredRole) =>
   base
     .meta({ needs, writes: true })
     .errors(refusing('OUTCOME_UNKNOWN', 'STORAGE_FULL', 'UPDATE_NEEDED', 'HOUSE_NOT_RAISED'))
 
-/** A procedure that works from the till's own files. Nobody can sign in without the cluster, so it names no role. */
+/** A procedure that works from the till's local files. It requires no role, because sign-in needs the cluster. */
 export const withoutCluster = base.meta({ needs: 'anyone', writes: false, isOfOfflineService: true })
 
 /** A cashier's step that may need a supervisor's approval. */
 export const writesStep = (step: StepName) => writes('cashier').meta({ needs: 'cashier', writes: true, step })
 
 /**
- * A feed: first what is known now, then each change, each with the etcd revision it is true at. A page that
- * reconnects passes the last `revision` it has as `since` and gets only what it missed, or a new snapshot when that
- * is no longer known or comes from another cluster (`epoch`).
+ * A feed: a snapshot followed by each change, all tagged with their etcd revision. A reconnecting page passes its last
+ * `revision` as `since` and receives only what it missed. It gets a new snapshot if that revision is no longer available
+ * or belongs to another cluster (`epoch`).
  */
 export function feedOf<S extends z.ZodType, C extends z.ZodType>(snapshot: S, change: C) {
   return eventIterator(

@@ -20,8 +20,8 @@ import { waitingRefusals } from '../waiting/refusals'
 export { type BasketEnd, basketEnd, type PlacesLeft, type TakenPlace } from '../base/refusal-data'
 
 /**
- * Every refusal of the application. The list is closed: a procedure names the refusals that it may return, the page has
- * a sentence for each, and any other error is a bug. `status` is the matching HTTP status.
+ * Every refusal in the application. The list is exhaustive: each procedure declares the refusals it may return, the page
+ * has a message for each, and any other error is a bug. `status` is the matching HTTP status.
  */
 export const refusals = {
   ...accessRefusals,
@@ -58,12 +58,12 @@ export class Refusal<C extends RefusalCode = RefusalCode> extends Error {
   }
 }
 
-/** Whether `error` is a refusal, and of this code where one is given. */
+/** Whether `error` is a refusal, optionally with the given code. */
 export function isRefusal<C extends RefusalCode>(error: unknown, code?: C): error is Refusal<C> {
   return error instanceof Refusal && (code === undefined || error.code === code)
 }
 
-/** Named, so that the declaration of a contract does not spell out all refusals for each procedure. */
+/** A named type, so that a contract's declaration does not expand every refusal for each procedure. */
 export type Refusing<C extends RefusalCode> = { [Code in C]: (typeof refusals)[Code] }
 
 /** The entries of `codes`, as a contract's error map. */

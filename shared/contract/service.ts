@@ -9,7 +9,7 @@ type ProcedureSchema<P, Name extends 'inputSchema' | 'outputSchema'> = P extends
   ? InferSchemaOutput<NonNullable<P['~orpc'][Name]>>
   : never
 
-/** What a procedure is called with, after its schema has checked it. */
+/** A procedure's input after schema validation. */
 export type Input<D extends Domain, Name extends ProcedureName<D>> = ProcedureSchema<Contract[D][Name], 'inputSchema'>
 
 /** A service returns nothing if the contract's output has no fields. */
@@ -21,7 +21,10 @@ type ServiceMethod<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: 
   ? (by: By, input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
   : (input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
 
-/** The methods that serve these procedures, under the same names. A method that writes gets the caller first. */
+/**
+ * The methods that implement these procedures, under the same names. Methods that write take the caller as their first
+ * argument.
+ */
 export type Service<
   D extends Domain,
   Names extends ProcedureName<D> = ProcedureName<D>,

@@ -7,7 +7,7 @@ it.each([
   ['', '', 'Cork', '', 'Cork'],
   ['', '', '', '', undefined],
 ])(
-  'stores address %# as one text, and gives its fields back',
+  'stores address %# as one string and reads its fields back',
   (address, postalCode, city, country, whole) => {
     const fields = { address, postalCode, city, country }
     expect(storedAddress(fields).address).toBe(whole)
@@ -15,7 +15,7 @@ it.each([
   },
 )
 
-it('keeps an address whole that an earlier release has written or changed', () => {
+it('does not split an address written or edited by an earlier release', () => {
   const address = '2 Hill\nNew Cork'
   for (const addressEnd of [undefined, { postalCode: '', city: 'Cork', country: '' }])
     expect(addressFields({ address, addressEnd })).toEqual({ address, postalCode: '', city: '', country: '' })

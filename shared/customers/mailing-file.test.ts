@@ -13,7 +13,7 @@ const consenting = [
 const fileFor = (purpose: ConsentPurpose) =>
   mailingFile({ listed: ['said-no', 'ute', 'sum'], consenting, purpose }, { decimalMark: ',' })
 
-it('gives a newsletter service the listed who said yes and have an address, and keeps a formula as text', () => {
+it('exports listed customers with consent and an address for a newsletter service, and keeps formulas as text', () => {
   expect(fileFor('newsletter').csv.split('\r\n')).toEqual([
     'Email Address,First Name,Last Name,Full Name,Language,Consent Time,Consent Source',
     `sum@example.org,'=SUM(A1),"""Q""","'=SUM(A1) ""Q""",,2026-05-04 10:11:12,letter`,
@@ -21,7 +21,7 @@ it('gives a newsletter service the listed who said yes and have an address, and 
   ])
 })
 
-it('has the fields of the address in a file for letters', () => {
+it('includes the address fields in a postal mailing file', () => {
   expect(fileFor('post')).toEqual({
     count: 1,
     csv: expect.stringContaining('\n1 Quay;SY8 1TP;Ludlow;;Ute;Müller;'),

@@ -4,7 +4,7 @@ import type { ConsentPurpose } from './profile'
 import type { Recipient } from './records-contract'
 import { firstAndLast } from './surname'
 
-/** How a file reaches people. It has no other means, since they have agreed only to this one. */
+/** The contact field for each purpose. A file includes no others, because the customers have consented only to this one. */
 const reachedBy = { newsletter: 'email', presenters: 'email', post: 'address', telephone: 'phone' } as const
 
 /** The headings are English in every venue, because newsletter services recognise those. */
@@ -14,7 +14,8 @@ function cellsOf(person: Recipient, purpose: ConsentPurpose): Record<string, str
   const { first, last } = firstAndLast(name)
   const means = {
     email: { 'Email Address': email },
-    // A leading plus would need an apostrophe, and not every country dials 00 for it.
+    // A leading plus would have to be escaped with an apostrophe, and 00 is not the international prefix in every
+    // country.
     phone: { 'Phone Number': phone.replace(/^(\+\d{1,3})[\s./-]+/, '($1) ') },
     address: { Address: address, Postcode: postalCode, City: city, Country: country },
   }
@@ -30,9 +31,9 @@ function cellsOf(person: Recipient, purpose: ConsentPurpose): Record<string, str
 }
 
 /**
- * The CSV file for a mailing to the `listed` usernames, in their order, and how many people it has. It leaves out those who
- * are not among the `consenting`, or cannot be reached.
- * @param format of the spreadsheet that opens a file for letters or calls
+ * Builds the CSV file for a mailing to the `listed` usernames, in that order, and counts its recipients. Omits anyone who
+ * is not in `consenting` or cannot be contacted.
+ * @param format the spreadsheet format for postal and telephone lists
  */
 export function mailingFile(
   {
@@ -48,7 +49,7 @@ export function mailingFile(
     .filter(one => one[reachedBy[purpose]])
     .map(one => cellsOf(one, purpose))
   const lines = [Object.keys(rows[0] ?? {}), ...rows.map(row => Object.values(row).map(csvText))]
-  // A service expects commas, and may take a byte order mark for a part of the first heading.
+  // Newsletter services expect commas, and may read a byte order mark as part of the first heading.
   const csv = purpose === 'newsletter' ? csvLines(lines, { decimalMark: '.' }) : csvFile(lines, format)
   return { csv, count: rows.length }
 }

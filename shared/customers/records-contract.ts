@@ -12,7 +12,7 @@ import { consent, consentSources, longestAddress, profile, purposes, retention }
 
 const orNothing = <S extends z.ZodType>(field: S) => field.or(z.literal(''))
 
-/** The fields of a customer that can be edited. An empty text removes what was stored. */
+/** A customer's editable fields. An empty string clears the stored value. */
 export const personFields = z.strictObject({
   name: personName,
   email: orNothing(mailAddress),
@@ -27,7 +27,7 @@ export const personFields = z.strictObject({
 })
 export type PersonFields = z.infer<typeof personFields>
 
-/** A customer with the people that they are linked to. */
+/** A customer and their linked records. */
 const personView = z.looseObject({
   person: profile.loose(),
   maySignIn: z.boolean(),
@@ -40,7 +40,7 @@ export type PersonView = z.infer<typeof personView>
 const personExport = z.looseObject({
   format: z.literal('ticketcd-person/1'),
   exportedAt: z.string(),
-  /** The person's own record, then those that were merged into it. */
+  /** The person's own record, followed by any merged into it. */
   records: z.array(profile.loose()),
   orders: z.array(order),
   /** Favourites, notifications and messages, as they are stored. */
@@ -48,25 +48,25 @@ const personExport = z.looseObject({
 })
 export type PersonExport = z.infer<typeof personExport>
 
-/** What an erasure deletes, and what stays. */
+/** What an erasure deletes and what it keeps. */
 const erasure = z.looseObject({
   at: z.string(),
-  /** The names of the fields that the person's records have. */
+  /** The names of the fields present in the person's records. */
   fields: z.array(z.string()),
-  /** How many keys of each other kind go, such as `favourite`. */
+  /** The number of deleted keys of each other kind, such as `favourite`. */
   others: z.record(z.string(), z.number()),
-  /** The numbers of the orders that stay, without a name. */
+  /** The numbers of the orders that are kept anonymously. */
   orders: z.array(z.string()),
-  /** The invoices that keep their address, each with its last day. */
+  /** The invoices that keep their address, each with the end of its retention period. */
   invoices: z.array(z.looseObject({ number: z.string(), keptUntil: z.string() })),
-  /** The numbers of the orders that prevent the erasure: something is still to be paid, or paid back. */
+  /** The numbers of the orders that block erasure because a payment or refund is outstanding. */
   open: z.array(z.string()),
-  /** Tickets for performances that are still to come. They stay valid. */
+  /** Tickets for upcoming performances. They remain valid. */
   futureTickets: z.number(),
 })
 export type Erasure = z.infer<typeof erasure>
 
-/** Somebody who has said yes, and how to reach them. */
+/** A customer who has consented, with their contact details. */
 const recipient = profile
   .pick({
     username: true,
@@ -85,14 +85,14 @@ const who = z.strictObject({ username: nameId })
 const done = z.looseObject({})
 const editing = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 
-/** The screen *People*. Where a procedure names a record that was merged, it means the customer who has it now. */
+/** Procedures for the *Customers* screen. A merged record resolves to the customer it was merged into. */
 export const customerRecordsContract = {
-  /** The customers that match, or all for an empty text, by name. */
+  /** Matching customers sorted by name. An empty query matches everyone. */
   list: reads('cashier')
     .input(z.strictObject({ text: z.string().max(120), limit: z.number().int().min(1).max(500) }))
     .output(z.looseObject({ customers: z.array(buyerName), total: z.number() })),
   read: reads('cashier').input(who).output(personView).errors(refusing('NOT_FOUND')),
-  /** Changes the fields of `wanted` that differ from `seen`, unless somebody else has changed one of them. */
+  /** Updates the fields of `wanted` that differ from `seen`, unless one of them was edited concurrently. */
   change: writes('cashier')
     .input(
       who.extend({
@@ -106,31 +106,31 @@ export const customerRecordsContract = {
     .input(who.extend({ purpose: z.enum(purposes), isGiven: z.boolean(), source: z.enum(consentSources) }))
     .output(profile.loose())
     .errors(editing),
-  /** Makes one household of those of two customers. */
+  /** Merges the households of two customers. */
   joinHousehold: writes('cashier')
     .input(who.extend({ with: nameId }))
     .output(done)
     .errors({ ...editing, ...refusing('TOO_MANY_LINKED') }),
   leaveHousehold: writes('cashier').input(who).output(done).errors(editing),
   /**
-   * Links a double to the customer `into`. Nothing is deleted. If one of them has a password, it needs
-   * `isConfirmed`: the customer has said that this account is theirs.
+   * Links a duplicate to the customer `into`. Nothing is deleted. If either has a password, `isConfirmed` is required:
+   * the customer has confirmed that the account is theirs.
    */
   merge: writes('cashier')
     .input(who.extend({ into: nameId, isConfirmed: z.boolean().optional() }))
     .output(done)
     .errors({ ...editing, ...refusing('TOO_MANY_LINKED', 'MERGE_UNCONFIRMED') }),
-  /** Undoes the merge of the double `username`. */
+  /** Undoes the merge of the duplicate `username`. */
   split: writes('cashier').input(who).output(done).errors(editing),
   /** The audit trail records who asked for it. */
   exportOf: writes('manager').input(who).output(personExport).errors(refusing('NOT_FOUND')),
-  /** All whose last answer is yes at this moment. The audit trail records who asked for them. */
+  /** Everyone who currently consents. The audit trail records who requested the list. */
   consenting: writes('manager')
     .input(z.strictObject({ purpose: z.enum(purposes) }))
     .output(z.looseObject({ recipients: z.array(recipient) })),
-  /** What `erase` would do now. */
+  /** A preview of `erase`. */
   erasureOf: reads('manager').input(who).output(erasure).errors(refusing('NOT_FOUND')),
-  /** Erases a customer and their doubles for good. Asking again changes nothing. */
+  /** Permanently erases a customer and their duplicates. Idempotent. */
   erase: writes('manager')
     .input(who.extend({ operationId: id }))
     .output(erasure)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { bySurname, personKey, surnameFirst } from './surname'
 
-it('files people under their surnames, as a box of envelopes does', () => {
+it('sorts people by surname, like envelopes in a collection box', () => {
   const people = [
     undefined,
     'Ann O’Neill',
@@ -49,7 +49,7 @@ it.each([
   expect(surnameFirst(name)).toBe(filed)
 })
 
-it('knows a person with and without titles, and keeps namesakes apart', () => {
+it('matches a person with or without titles, and keeps namesakes apart', () => {
   const keys = (...names: string[]) => new Set(names.map(personKey)).size
   expect(keys('Liam Foley', 'Dr. Liam Foley', 'Foley, Mr Liam', 'Liam Foley OBE')).toBe(1)
   expect(keys('Jürgen O’Müller', 'Juergen OMueller', 'Jurgen O Muller')).toBe(1)

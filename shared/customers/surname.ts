@@ -3,10 +3,10 @@ import { folded, joined } from '../base/folded'
 /** A space, unless it follows a Gaelic prefix or comes before `family`, which both stay with the surname. */
 const betweenNames =
   /(?<!^Ó|\s(?:[ÓO]['’]?|N[íi]|U[íi]|Mc|(?:Mac|Nic|Mhic)(?: an| Giolla)?))\s+(?!\s|family$)/i
-/** What follows a name and is no surname: a remark, companions, or letters such as `Jr.` */
+/** Text after a name that is not a surname: a remark, companions, or a suffix such as `Jr.` */
 const afterName =
   /\s+[([].*|\s[-–/]\s.*|\s\+\s*\d.*|\s(?:[+&]|and|und) (?:[Ff]amil(?:y|ie)|[Gg]uests?|Begleitung)$|,?\s(?:[JjSs]n?r\.?|jun\.|sen\.|II|III|IV|[OMC]BE|TD|MP|PhD)(?:[\s,].*|$)/
-/** Letters of a degree, an office or an employer after a whole name. Other capitals may be the surname. */
+/** Letters after a full name that denote a degree, office or employer. Other capitals may be the surname. */
 const initials =
   /(?<=\s\S*\p{Ll})\s(?:[B-DF-HJ-NP-TV-XZ]{2,4}|[A-Z]{2,3}\d|RT[ÉE]|ITV|ARD|ORF|FAZ|M[EL][PA]|M?[BM]A|OFM|OP|OSB|RH?A|[BM]Sc|Esq\.?)$/u
 const organisation =
@@ -20,7 +20,10 @@ const bareName = (name: string) => name.trim().replace(afterName, '').replace(in
 const capitalsFirst =
   /^(?!(?:MISS|PROF|REVD?|SIR|DAME|LORD|LADY|HERR|FRAU|VIP)\s)((?:Ma?c)?(?=\S*[AEIOUYÁÉÍÓÚÄÖÜ])[\p{Lu}'’-]{3,})\s+(?=\p{Lu}\p{Ll})/u
 
-/** A name as a list from A to Z has it: `Ada Lovelace` is `Lovelace, Ada`. One with a comma, or an organisation's, stays as it was typed. */
+/**
+ * Formats a name for an alphabetical list: `Ada Lovelace` becomes `Lovelace, Ada`. Names with a comma and names of
+ * organisations are unchanged.
+ */
 export function surnameFirst(name: string): string {
   const whole = name.trim()
   const bare = bareName(whole)
@@ -37,17 +40,17 @@ type NamedPerson = { name?: string | undefined }
 
 const filedAs = (name: string) => folded(surnameFirst(name).replace(/['’]/g, ''))
 
-/** Sorts people by surname, whatever its accents. Those without a name come last. */
+/** Sorts people by surname, ignoring accents. People without a name come last. */
 export const bySurname = ({ name: one }: NamedPerson, { name: other }: NamedPerson): number =>
   one && other ? filedAs(one).localeCompare(filedAs(other)) : Number(!one) - Number(!other)
 
 const titles =
   /^(?:(?:Mrs?|Ms|Mx|Miss|Dr|Prof|Professor|Revd?|Fr|Sr|Sir|Dame|Lord|Lady|Cllr|Herrn?|Frau|Dipl\.-\p{L}+|med|phil|jur)(?:\.\s*|\s+|$)(?:(?:and|und|&)\s+)?)+/u
-/** The end of the first names that belongs to the surname. With a capital, some particles are first names. */
+/** Particles after the first names that belong to the surname. Some of them are first names when capitalised. */
 const particles =
   /(?:(?:^|\s+)(?:v[ao][nm]|zu[mr]?|d[aeiou]s?|de[lmnr]|della|l[ae]|l[ao]s|te[nr]?|De|Von)|\s+(?:Van|De[lnr]|Della|D[au]|La))+$/
 
-/** A name as a letter needs it: without titles, and with `de` or `van der` in the last name. */
+/** Splits a name for a mailing: titles are dropped, and `de` or `van der` goes with the last name. */
 export function firstAndLast(name: string): { first: string; last: string } {
   const bare = bareName(name)
   const untitled = (!isOrganisation(bare) && bare.replace(titles, '')) || bare
@@ -57,11 +60,11 @@ export function firstAndLast(name: string): { first: string; last: string } {
   return { first, last: `${given.slice(first.length)} ${surname}`.trim() }
 }
 
-/** The same for each way to write one person's name. Without a first name, only the title tells people apart. */
+/** A key shared by all spellings of a person's name. Without a first name, only the title distinguishes people. */
 export function personKey(name: string): string {
   const [surname = '', ...given] = surnameFirst(name.replace(/,? (?:[OMC]BE|TD|MP|PhD)\b/g, '')).split(/,\s*/)
   const first = given.join(' ')
-  // In the order of speech, so that it does not matter to which part a `de` or `van` was counted.
+  // Use the spoken order, so that it does not matter which part a `de` or `van` was assigned to.
   const spoken = joined(first.replace(titles, '') || first) + joined(surname).replace(/^mac/, 'mc')
   return spoken.replace(/([aou])e/g, '$1')
 }

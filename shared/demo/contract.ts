@@ -4,16 +4,19 @@ import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 
-/** Why she stopped by herself: she has served a shift's customers, has nothing left to sell, or cannot go on. */
+/**
+ * Why the second cashier stopped automatically: a shift's worth of customers was served, nothing is left to sell, or an
+ * error occurred.
+ */
 const stoppedBecause = z.enum(['enough', 'few-left', 'failed'])
 export type StoppedBecause = z.infer<typeof stoppedBecause>
 
 const secondCashierState = z.looseObject({
   isOn: z.boolean(),
   name: z.string(),
-  /** Since she was last switched on. */
+  /** Tickets sold since the second cashier was last switched on. */
   tickets: z.number(),
-  /** Her last sale. */
+  /** The most recent sale. */
   last: z
     .looseObject({
       terminalId: z.string(),
@@ -26,14 +29,14 @@ const secondCashierState = z.looseObject({
 })
 export type SecondCashierState = z.infer<typeof secondCashierState>
 
-/** The demo's second cashier, who sells at a terminal of her own. A real venue refuses all of this. */
+/** The demo's simulated second cashier, which sells on its own terminal. A real venue refuses all these procedures. */
 export const secondCashierContract = {
-  /** Her state, now and at each change. While a page reads it, she prefers the event that the page shows. */
+  /** Streams the cashier's state. While a page is subscribed, the cashier prefers the event shown on that page. */
   state: reads('cashier')
     .input(z.strictObject({ eventInView: id.optional() }))
     .output(eventIterator(secondCashierState))
     .errors(refusing('DEMONSTRATION_ONLY')),
-  /** Switching her off answers at once. She then gives back what she holds, and closes her shift. */
+  /** Switching off returns immediately. The cashier then releases its holds and closes its shift. */
   turn: writes('cashier')
     .input(z.strictObject({ isOn: z.boolean() }))
     .output(z.looseObject({}))

@@ -13,7 +13,7 @@ const seat = z.object({
 })
 export type DoorSeat = z.infer<typeof seat>
 
-/** When and where somebody went through. `till` is the till's name. */
+/** When and where someone passed through a door. `till` is the till's name. */
 const passed = z.object({ at: z.string(), door: z.string().optional(), till: z.string() })
 export type Passed = z.infer<typeof passed>
 
@@ -21,29 +21,29 @@ const performance = z.object({ eventId: z.string(), name: z.string(), start: z.s
 
 export const verdict = z.object({
   result: doorResult,
-  /** For `ask`: the venue's question for this price, or else what only the cluster could tell. */
+  /** For `ask`: the venue's question for this price or, in `doubt`, what could not be verified without the cluster. */
   question: z.string().optional(),
   doubt: z.enum(['key', 'paid', 'left', 'gone', 'old-paper', 'old-door']).optional(),
   /** The ticket is genuine, and newer than the door's list. */
   isUnlisted: z.boolean().optional(),
-  /** The seat that the guest has now, whatever the paper shows. */
+  /** The customer's current seat, which may differ from the printed one. */
   seat: seat.optional(),
-  /** The ticket was given back, and another guest has its seat now. */
+  /** The ticket was returned and its seat has been resold. */
   isSeatSoldAgain: z.boolean().optional(),
-  /** For `refunded`: it is another system's ticket, and a list of that system has it as cancelled. */
+  /** For `refunded`: the ticket is from another system, whose list marks it as cancelled. */
   isWithdrawn: z.boolean().optional(),
-  /** For `refunded`: it was a reservation, and its place was freed. */
+  /** For `refunded`: the ticket was a reservation that has been released. */
   isReleased: z.boolean().optional(),
-  /** The barcode is the only one of its party, and these other tickets of it are not in. */
+  /** For a barcode shared by a whole party: the party's other tickets that have not been admitted. */
   companions: z.array(z.string()).optional(),
   number: z.string().optional(),
   name: z.string().optional(),
   used: passed.optional(),
-  /** The one that the ticket is for, if this door does not admit to it. */
+  /** The ticket's performance, if this door is not admitting to it. */
   performance: performance.optional(),
-  /** The door admits to nothing now, so the usher cannot overrule it. */
+  /** The door is not admitting to any performance, so the usher cannot override the result. */
   isFinal: z.boolean().optional(),
-  /** For `out`: the ticket does not let the guest in again. */
+  /** For `out`: the ticket does not allow re-entry. */
   isForGood: z.boolean().optional(),
 })
 export type DoorVerdict = z.infer<typeof verdict>
@@ -54,22 +54,22 @@ const party = z.object({
   number: z.string(),
   name: z.string().optional(),
   isPaid: z.boolean(),
-  /** A blank that was sold for this day, and so counts as in. One without a place has no `tickets`. */
+  /** A manual ticket sold for today, which counts as admitted. If it has no place, `tickets` is empty. */
   needsNoScan: z.boolean().optional(),
   tickets: z.array(seat.extend({ ticketId: z.string(), used: passed.optional() })),
 })
 export type DoorParty = z.infer<typeof party>
 
-/** Of the paid tickets that are valid on the day: all, those that came, and those of them that have not gone out. */
+/** Counts of the paid tickets valid on the day: sold, admitted and still inside. */
 const tally = z.object({ sold: z.number(), came: z.number(), inside: z.number() })
 export type DoorTally = z.infer<typeof tally>
 
 export const doorChoice = z.object({
-  /** Without it, the door admits to all of today's performances. */
+  /** If absent, the door admits to all of today's performances. */
   eventId: id.optional(),
-  /** A door of the hall's plan. With it, tickets that name another door are sent there. */
+  /** A door on the hall's plan. If set, customers whose tickets name another door are redirected there. */
   door: z.string().min(1).max(80).optional(),
-  /** What this till sells for the performance counts as in. */
+  /** Tickets that this till sells for the performance count as admitted. */
   admitsSales: z.boolean(),
 })
 export type DoorChoice = z.infer<typeof doorChoice>
@@ -85,79 +85,85 @@ const doorState = z.object({
   ),
   /** The chosen performance, if it has been postponed to a later day. */
   postponed: performance.optional(),
-  /** The chosen performance does not take place. */
+  /** The chosen performance is cancelled. */
   isCancelled: z.boolean().optional(),
-  /** The performance whose start is nearest. */
+  /** The performance with the closest start time. */
   nextId: z.string().optional(),
   timeZone: z.string(),
   isAlone: z.boolean(),
-  /** When the list was last known to be whole. Absent if this till has none. */
+  /** When the list was last known to be complete. Absent if this till has no list. */
   listAt: z.string().optional(),
-  /** Passages that the cluster does not have yet. */
+  /** The number of passages not yet synced to the cluster. */
   waiting: z.number(),
-  /** Guests may come in again, or their performance was called off. */
+  /** Re-entry is allowed, or the performance was cancelled. */
   scansOut: z.boolean(),
   tally,
-  /** The people in the venue, also those without a valid ticket. */
+  /** The number of people inside, including those without a valid ticket. */
   heads: z.number(),
-  /** Where phones connect, each with tonight's code. */
+  /** The addresses that phones connect to, each including tonight's code. */
   phoneAddresses: z.array(z.string()),
 })
 export type DoorState = z.infer<typeof doorState>
 
 const doorNotice = z.object({
-  /** The door works without a sign-in now. */
+  /** The door can currently be used without signing in. */
   isOffered: z.boolean(),
-  /** The performances to which this till's sales admit, by name. */
+  /** The names of the performances for which this till's sales count as admitted. */
   admitsSalesTo: z.array(z.string()),
 })
 export type DoorNotice = z.infer<typeof doorNotice>
 
-/** The page draws `scanId`; asking again with it records nothing twice. `despite` is the result that the usher overrules. */
+/** The page generates `scanId`, which makes retries idempotent. `despite` is the result that the usher overrides. */
 const request = z.strictObject({ scanId: id.max(100), way, despite: doorResult.optional() })
 const verdicts = z.looseObject({ verdicts: z.array(verdict) })
 const nothing = z.looseObject({})
 
-/** What an open door answers to anybody, also on a phone. A closed one refuses all but `state` with `NOT_SIGNED_IN`. */
+/**
+ * Procedures that anyone can call on an open door, including from a phone. A closed door refuses all but `state` with
+ * `NOT_SIGNED_IN`.
+ */
 export const ushersContract = {
-  /** It comes every second, so that a phone notices a dead line. */
+  /** Sent every second, so that a phone can detect a dropped connection. */
   state: withoutCluster.output(eventIterator(doorState)),
-  /** `readings` are the ways in which the scanner's keys can be read. */
+  /** `readings` are the possible interpretations of the scanner's keystrokes. */
   scan: withoutCluster
     .input(request.extend({ readings: z.array(z.string().max(400)).min(1).max(6) }))
     .output(verdicts),
-  /** By three letters of a name, an order's number, or a seat. A seat gives its ticket alone. `calledOff` have come in vain. */
+  /**
+   * Searches by three letters of a name, an order number or a seat. A seat returns only its own ticket. `calledOff` lists
+   * matches for cancelled or postponed performances.
+   */
   find: withoutCluster.input(z.strictObject({ text: z.string().max(80) })).output(
     z.looseObject({
       parties: z.array(party),
       calledOff: z.array(verdict).optional(),
       /** The ticket for the typed seat was refunded or exchanged. */
       isSeatGivenBack: z.boolean().optional(),
-      /** The text is a barcode of another system. It is checked like a scan. */
+      /** The text is a barcode from another system, and is checked like a scan. */
       isOldCode: z.boolean().optional(),
       more: z.boolean(),
     }),
   ),
-  /** Lets some of a party through without a scan. */
+  /** Admits members of a party without a scan. */
   admit: withoutCluster
     .input(
       request.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(200)).min(1).max(2_000) }),
     )
     .output(verdicts),
-  /** Takes back all that this door recorded under a `scanId`. Asking again changes nothing. */
+  /** Undoes everything this door recorded under a `scanId`. Idempotent. */
   takeBack: withoutCluster
     .input(request.pick({ scanId: true }))
     .output(z.looseObject({ isOvertaken: z.boolean().optional() }))
     .errors(refusing('NOT_FOUND')),
 }
 
-/** This till's door. A cashier opens it for the night; while the cluster does not answer, anybody at the till may. */
+/** This till's door. A cashier opens it for the night; while the cluster is unreachable, anyone at the till can. */
 export const doorContract = {
   ...ushersContract,
   notice: withoutCluster.output(eventIterator(doorNotice)),
   open: withoutCluster.input(doorChoice.strict()).output(nothing).errors(refusing('NOT_FOUND')),
   close: withoutCluster.output(nothing),
-  /** Switching them off ends tonight's code. */
+  /** Switching phones off invalidates tonight's code. */
   setPhones: withoutCluster.input(z.strictObject({ areOn: z.boolean() })).output(nothing),
 }
 
@@ -173,17 +179,17 @@ const exception = passed.extend({
 export type DoorException = z.infer<typeof exception>
 
 const entries = z.object({
-  /** Absent for a performance after tomorrow. */
+  /** Absent for performances later than tomorrow. */
   tally: tally.optional(),
   heads: z.number(),
-  /** The latest first. */
+  /** Newest first. */
   exceptions: z.array(exception),
   allowsReentry: z.boolean(),
   prices: z.array(z.object({ priceType: z.string(), name: z.string(), question: z.string() })),
 })
 export type DoorEntries = z.infer<typeof entries>
 
-/** A paid order of which somebody has not come. `seats` are theirs, and `tickets` counts the whole party. */
+/** A paid order with at least one no-show. `seats` lists the no-shows' seats, and `tickets` counts the whole party. */
 const noShow = party.pick({ orderId: true, number: true, name: true }).extend({
   phone: z.string().optional(),
   seats: z.array(seat),
@@ -191,12 +197,12 @@ const noShow = party.pick({ orderId: true, number: true, name: true }).extend({
 })
 export type NoShow = z.infer<typeof noShow>
 
-/** What all doors have done at a performance, and their rules. */
+/** Activity across all doors for a performance, and the door rules. */
 export const entriesContract = {
   of: reads('cashier')
     .input(z.strictObject({ eventId: id }))
     .output(eventIterator(entries)),
-  /** By surname. */
+  /** Sorted by surname. */
   noShows: reads('cashier')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({ parties: z.array(noShow) })),
@@ -204,7 +210,7 @@ export const entriesContract = {
     .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
     .output(nothing)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** For a price type, at every performance. An empty question removes it. */
+  /** Sets the door question for a price type across all performances. An empty string removes it. */
   setQuestion: writes('manager')
     .input(z.strictObject({ priceType: id, question: z.string().trim().max(60) }))
     .output(nothing)

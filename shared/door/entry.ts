@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { instant } from '../events/event'
 
-/** What a door can say. Programs read these words. */
+/** The possible results of a scan. Integrations depend on these values. */
 export const doorResult = z.enum([
   'admitted',
   'out',
@@ -28,56 +28,56 @@ export type DoorResult = z.infer<typeof doorResult>
 export const way = z.enum(['in', 'out'])
 export type PassageDirection = z.infer<typeof way>
 
-/** Somebody went through a door. */
+/** One entry or exit through a door. */
 export const passage = z.looseObject({
   scanId: id,
   way,
-  /** By the venue's clock, and later than every passage of the ticket that the door knew. */
+  /** Uses the venue's clock, and is later than all of the ticket's passages known to the door. */
   at: instant,
   terminalId: id,
   door: z.string().optional(),
-  /** Who was signed in, or had opened the door. */
+  /** The user who was signed in or had opened the door. */
   by: nameId.optional(),
-  /** `scan`, `name`, `sale`, `program`, or `import` for a scan of the venue's earlier system. */
+  /** `scan`, `name`, `sale`, `program`, or `import` for a scan from the venue's previous system. */
   how: z.string(),
-  /** The result that the usher overruled, or the question that was answered. */
+  /** The result that the usher overrode, or the question that was answered. */
   despite: z.string().optional(),
-  /** The order of a ticket for another performance. */
+  /** The order number, if the ticket is for another performance. */
   number: z.string().optional(),
-  /** The door decided by its own list. */
+  /** The door decided offline, using its local list. */
   isAlone: z.boolean().optional(),
-  /** What was wrong with the ticket when such a passage reached the cluster. */
+  /** The problem found with the ticket when an offline passage reached the cluster. */
   found: z.string().optional(),
-  /** Nobody went through: the usher says that the passage with this `scanId` was a mistake. */
+  /** Marks an undo rather than a real passage: the `scanId` of the passage recorded by mistake. */
   takesBack: id.optional(),
 })
 export type Passage = z.infer<typeof passage>
 
-/** The order of somebody who was let in without a ticket for this performance. */
+/** The placeholder order for someone admitted without a ticket for this performance. */
 export const noOrder = '-'
 
-/** Both lists in the order of time, each scan once. */
+/** Merges both lists in chronological order, without duplicate scans. */
 export const withPassages = (known: readonly Passage[], more: readonly Passage[]): Passage[] =>
   [...known, ...more.filter(one => !known.some(({ scanId }) => scanId === one.scanId))].sort(
     (one, other) => Date.parse(one.at) - Date.parse(other.at),
   )
 
-/** The stored passages without those that were taken back. The rules below take only these. */
+/** The stored passages, excluding those that were undone. The functions below expect this filtered list. */
 export const passagesThatCount = (stored: readonly Passage[]): Passage[] =>
   stored.filter(one => !one.takesBack && !stored.some(({ takesBack }) => takesBack === one.scanId))
 
-/** The passage by which a ticket counts as having come. A door without the network also lets out whom nobody let in. */
+/** The passage that marks a ticket as arrived. An offline door can also record an exit with no matching entry. */
 export const arrivalIn = (passages: readonly Passage[]): Passage | undefined =>
   passages.find(one => one.way === 'in')
 
-/** The passage by which the ticket's holder is inside. A replaced paper that got in keeps nobody out. */
+/** The passage by which the ticket holder is currently inside. Entry on a replaced ticket does not block the valid one. */
 export function insideSince(passages: readonly Passage[]): Passage | undefined {
   return passages
     .slice(passages.findLastIndex(one => one.way === 'out') + 1)
     .find(({ despite, found }) => (despite ?? found) !== 'replaced')
 }
 
-/** How many people are inside on one ticket. Whoever says that she left at another door is the same person. */
+/** How many people are inside on one ticket. Someone who claims to have left by another door is not counted twice. */
 export const headsIn = (passages: readonly Passage[]): number =>
   passages.reduce((heads, { way, despite }, at) => {
     if (way === 'out') return Math.max(0, heads - 1)
@@ -88,11 +88,11 @@ export const headsIn = (passages: readonly Passage[]): number =>
 export const isInsideOn = (passages: readonly Passage[], cameUnscanned: boolean): boolean =>
   passages.length === 0 ? cameUnscanned : headsIn(passages) > 0
 
-/** A passage that a manager should know of. `why` is what a door that knew everything would have said. */
+/** A passage to report to a manager. `why` is the result that a fully synced door would have given. */
 export interface Exception {
   passage: Passage
   why: string
-  /** For a second entry: the one before it. */
+  /** For a duplicate entry: the previous one. */
   before: Passage | undefined
 }
 

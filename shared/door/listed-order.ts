@@ -11,27 +11,30 @@ export interface ListedTicket
     TicketLine,
     'eventId' | 'areaName' | 'placeLabel' | 'door' | 'ticketType' | 'priceType' | 'priceName'
   > {
-  /** The ticket's first place in its order, so that a guest who is given another seat has not come twice. */
+  /** The ticket's original place in its order, so that a reseated customer is not counted twice. */
   ticketId: string
-  /** The places that its paper may show: after a move, also earlier ones. */
+  /** The places that may be printed on the ticket, including earlier ones after a move. */
   papers: string[]
   issue: number
-  /** The season card that stands for it, with its valid printing. */
+  /** The season card that covers this ticket, with its valid issue. */
   card?: { holderId: string; issue: number; paper: TicketIssue }
-  /** It has no paper but this barcode of the venue's earlier system, which its whole party shares. */
+  /** The ticket exists only as this barcode from the venue's previous system, shared by its whole party. */
   partyCode?: string | undefined
   gone?: 'refunded' | 'replaced' | undefined
 }
 
-/** What a door knows of an order. It has no money and no address. */
+/** The order data available to a door. It excludes amounts and addresses. */
 export interface ListedOrder {
   orderId: string
   number: string
   name: string | undefined
   isPaid: boolean
-  /** It is or was a reservation, so a ticket that has gone was not refunded. */
+  /** The order is or was a reservation, so its removed tickets were not refunded. */
   wasNeverPaid?: boolean
-  /** It was sold on paper, for the start `soldFor`. After a clash its guest has no place, and so no ticket, until the order `goesOnIn` gives one. */
+  /**
+   * Set for a manual ticket, sold for the start time `soldFor`. After a double sale the customer has no place, and so no
+   * ticket, until the order `goesOnIn` provides one.
+   */
   blank?: {
     eventId: string
     soldFor: string | undefined
@@ -40,14 +43,14 @@ export interface ListedOrder {
     isVoid?: boolean
     goesOnIn?: string | undefined
   }
-  /** Tells the later of two readings. */
+  /** Identifies the newer of two copies of the order. */
   steps: number
   tickets: ListedTicket[]
-  /** Its performances as they were sold. A door names by these the ones that are long past. */
+  /** Its performances at the time of sale. The door uses these to name performances that are long past. */
   soldFor?: { eventId: string; name: string; start: string; isCancelled?: boolean }[]
-  /** Its number at another system or seller. */
+  /** Its number in another system or at another seller. */
   oldNumber?: string | undefined
-  /** The papers that another system or seller has printed for it. */
+  /** The tickets that another system or seller printed for it. */
   oldPapers?: {
     code: string
     paper: TicketIssue
@@ -65,7 +68,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
   )
   const tickets = order.lines.map(line => {
     let ticketId = firstPlace(order, line, exchanges)
-    // The order has bought a place again that another of its tickets began on.
+    // The order may have rebought a place that was the original place of another of its tickets.
     while (!line.ticketId && taken.has(`${line.eventId} ${ticketId}`)) ticketId += '_'
     taken.add(`${line.eventId} ${ticketId}`)
     return listedTicket(order, line, ticketId, kept.has(line) ? undefined : 'refunded')
@@ -112,13 +115,13 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
   }
 }
 
-/** The tickets that the order no longer has, each once. One that only changed its seat is not among them. */
+/** The tickets removed from the order, without duplicates. Tickets that only changed seats are not included. */
 export function goneTickets({ tickets }: ListedOrder): ListedTicket[] {
   const latest = new Map(tickets.toReversed().map(one => [`${one.eventId} ${one.ticketId}`, one]))
   return [...latest.values()].filter(({ gone }) => gone)
 }
 
-/** An old paper names the place that its ticket had before the performance moved to another plan. */
+/** An old printed ticket shows the place it had before the performance moved to another plan. */
 const beforeMoves = (order: Order, line: TicketLine): TicketLine => ({
   ...line,
   ...movesOf(order, line)[0]?.from,
@@ -174,7 +177,7 @@ function listedTicket(
 
 export type TicketIssue = Pick<TicketCode, 'eventId' | 'areaId' | 'slot' | 'issue'>
 
-/** The ticket that a paper was printed for, and what is wrong with it. An `unlisted` one may be newer than the list. */
+/** Finds the ticket for a printed code, and any problem with it. An `unlisted` ticket may be newer than the list. */
 export function ticketOn(
   order: ListedOrder | undefined,
   paper: TicketIssue,
@@ -190,7 +193,7 @@ export function ticketOn(
   return { ticket: those.find(({ gone }) => !gone), flaw: 'unlisted' }
 }
 
-/** A blank without a place has no ticket. This one stands for its guest, so that a door can let them out and in again. */
+/** A placeholder ticket for a manual ticket without a place, so that the door can let the customer out and back in. */
 export function standIn({ blank: manualTicket, tickets }: ListedOrder): ListedTicket[] {
   if (!manualTicket || tickets.length > 0) return []
   const nameless = { areaName: '', placeLabel: '', ticketType: '', priceType: '', priceName: '' }

@@ -7,7 +7,7 @@ import { drawerRules } from './shift'
 
 const ofShift = z.object({ number, drawer: number, day: text })
 const cashCounted = ofShift.extend({ cash: z.record(text, number) })
-/** `number` is the movement's; `from` and `to` are shifts. */
+/** `number` is the movement number; `from` and `to` are shifts. */
 const cashMoved = z.object({
   number,
   day: text,
@@ -29,13 +29,13 @@ export const drawerActions = {
   'drawer-counted': cashCounted,
   'drawer-spot-counted': cashCounted,
   'alone-approved': z.object({ day: text, operationId: text }),
-  /** A provisional count whose shift somebody else had closed meanwhile. */
+  /** A provisional count for a shift that someone else had already closed. */
   'count-too-late': cashCounted,
   'shift-closed': ofShift.extend({ z: number, hash: text }),
   'shift-approved': ofShift.extend({ z: number }),
   'settlement-closed': z.object({ number, supplement: number, hash: text, moved: cashMoved.optional() }),
   'card-day-closed': z.object(cardDay.omit({ terminalId: true, at: true, by: true }).shape),
-  /** The cluster has lost what had the numbers after `from`, up to `to`. */
+  /** The cluster has lost the records numbered after `from`, up to `to`. */
   'drawer-numbers-skipped': fromTo(lastNumbers),
   'paper-numbers-entered': z.object({ numbers: paperNumbers }),
   'drawer-rules-set': drawerRules,

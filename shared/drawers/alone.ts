@@ -4,7 +4,7 @@ import { amountMinor, currency } from '../base/money'
 import { instant } from '../events/event'
 import { businessDay } from './shift-mark'
 
-/** A refund or a cash out that a cashier made without a supervisor. It waits for a manager's approval. */
+/** A refund or cash out made without a supervisor, pending a manager's approval. */
 export const doneAlone = z.looseObject({
   operationId: id,
   day: businessDay,

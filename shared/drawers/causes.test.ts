@@ -15,7 +15,7 @@ const paid = (orderNumber: string, row: Omit<PostingFigures['money'][number], 'c
     posting: { ...totalOf([{ money: [{ count: 1, ...row }] as PostingFigures['money'] }]), currency },
   }) as OrderPosting
 
-/** A ticket that came back while its money stayed, or with a negative amount the later payment of that money. */
+/** A ticket returned without a refund yet. A negative amount is the later payment of that refund. */
 const owed = (orderNumber: string, heldMinor: number) => {
   const tickets =
     heldMinor > 0
@@ -56,12 +56,12 @@ it.each([
   expect(causesOf({ differenceMinor, currency: 'EUR', shift: 7 }, records, [])).toMatchObject(causes)
 })
 
-it('knows notes and coins in each currency’s own unit', () => {
+it('recognises notes and coins in each currency’s own unit', () => {
   expect(piecesOf('EUR').slice(-6)).toEqual([50, 20, 10, 5, 2, 1])
   expect([piecesOf('JPY')[0], piecesOf('HUF').at(-1)]).toEqual([10_000, 5])
 })
 
-it('asks about the way back of a movement that was reversed', () => {
+it('suggests that the cash of a reversed movement was not moved back', () => {
   const reversal = { number: 4, reverses: 3, currency: 'EUR', amountMinor: 50_00, to: shift } as Movement
   const reversed = { ...records, movements: [...records.movements, reversal] }
   const [first] = causesOf({ differenceMinor: -50_00, currency: 'EUR', shift: 7 }, reversed, [])

@@ -9,35 +9,35 @@ import type { OrderPosting, ShiftRecords } from './report'
 
 const ofOrder = { orderId: z.string(), orderNumber: z.string() }
 
-/** Something that may explain a difference. */
+/** A possible cause of a cash difference. */
 export const cause = z.discriminatedUnion('is', [
-  /** This cash moved in the shift, for a sale or step that was given up after a restore. The books lack it. */
+  /** This cash moved during the shift for a sale or step that was discarded after a restore, so it is missing from the books. */
   z.looseObject({ is: z.literal('given-up'), ...ofOrder, amountMinor: z.number() }),
-  /** The till took this much cash on that day, or paid it out, while no drawer was in it. */
+  /** The till took or paid out this much cash that day while it had no drawer. */
   looseCash.loose().extend({ is: z.literal('outside-shift') }),
-  /** Cash is missing: perhaps this cash sale was paid by card, or not at all. */
+  /** Cash is short: this cash sale may have been paid by card, or not at all. */
   z.looseObject({ is: z.literal('cash-sale'), ...ofOrder }),
-  /** There is too much: perhaps this card sale was paid in cash. */
+  /** Cash is over: this card sale may have been paid in cash. */
   z.looseObject({ is: z.literal('card-sale'), ...ofOrder }),
-  /** Perhaps it was not paid out, or paid out twice, or in another way than it was booked. */
+  /** This refund may have gone unpaid, been paid twice, or been paid by a different method than recorded. */
   z.looseObject({ is: z.literal('refund'), ...ofOrder }),
-  /** Cash is missing: perhaps this refund, which the books still call due, was paid from the drawer. */
+  /** Cash is short: this refund is still recorded as due, but may have been paid from the drawer. */
   z.looseObject({ is: z.literal('refund-due'), ...ofOrder }),
   /** Perhaps the cash was never moved. */
   z.looseObject({ is: z.literal('movement'), number: z.number(), reason: z.string() }),
   /** Perhaps the cash of this reversed movement was never moved back. */
   z.looseObject({ is: z.literal('reversal'), number: z.number(), reason: z.string() }),
-  /** Perhaps one note or coin was miscounted, or given as wrong change. */
+  /** A note or coin may have been miscounted, or given in change by mistake. */
   z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
 ])
 export type DiscrepancyCause = z.infer<typeof cause>
 
-/** Many sales cost the same. More than these few would help nobody. */
+/** Many sales have the same total, so listing more would not help. */
 const ordersAtMost = 3
 
 /**
- * The likely causes of a difference in a shift's cash. Of several orders, the latest come first.
- * @param loose of the shift's tills, on its day
+ * The likely causes of a shift's cash difference. Orders are listed newest first.
+ * @param loose the loose cash of the shift's tills on its business day
  */
 export function causesOf(
   { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
@@ -92,7 +92,7 @@ export function causesOf(
   ]
 }
 
-/** What the shift has come to owe the customer of an order, and has not paid back. */
+/** The refund that became due on an order during the shift and is still unpaid. */
 const heldFor = (orderId: string, posted: readonly OrderPosting[]) =>
   sum(posted.map(entry => (entry.orderId === orderId ? entry.posting.heldMinor : 0)))
 

@@ -20,7 +20,7 @@ import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 /** The names of the staff, by username. */
 const people = z.record(z.string(), z.string())
 
-/** A count that waits in this till's data folder until the cluster answers. It then closes its shift by itself. */
+/** A count queued in this till's data folder until the cluster is reachable. It then closes its shift automatically. */
 export const provisionalCount = z.looseObject({
   operationId: id,
   shift: shiftMark,
@@ -32,23 +32,26 @@ export type ProvisionalCount = z.infer<typeof provisionalCount>
 
 const drawersState = z.looseObject({
   rules: drawerRules.loose(),
-  /** The venue's business day. A tray's shift of an earlier day sells no more. */
+  /** The venue's business day. A tray's shift from an earlier day can no longer sell. */
   today: businessDay,
   /** The currency of a new shift. */
   currency,
-  /** By number, so the safe comes first once it is in use. */
+  /** Sorted by number, so the safe comes first once it is in use. */
   drawers: z.array(drawer),
   /** The number of the tray that is in this till. */
   here: drawerNumber.optional(),
-  /** The tills that have a tray in them, and do not run. */
+  /** The tills that have a tray but are not running. */
   offTills: z.array(id).optional(),
   provisional: z.array(provisionalCount),
   people,
-  /** The names of the tills whose last numbers must be read from paper. Until then, no step takes a number. */
+  /**
+   * The names of the tills whose last numbers must be entered from printed documents. Until then, no step can allocate a
+   * number.
+   */
   asksPaperOf: z.array(z.string()).optional(),
-  /** The same for a till that joined after the restore. Until it has answered for itself, its screens sell nothing. */
+  /** The same for a till that joined after the restore. Its screens cannot sell until its own numbers are entered. */
   asksOwnPaperOf: z.array(z.string()).optional(),
-  /** The tills that were given up after a restore. `days` is known once the numbers on paper are entered. */
+  /** The tills written off after a restore. `days` is set once the printed numbers have been entered. */
   lostTills: z
     .array(z.looseObject({ terminalId: id, name: z.string(), days: doubtedDays.optional() }))
     .optional(),
@@ -65,13 +68,13 @@ export type Interim = z.infer<typeof interim>
 const toCount = z.looseObject({
   currencies: z.array(currency),
   hasVouchers: z.boolean(),
-  /** The tills whose card machine stands apart, took cards that day, and has no later shift to be counted with. */
+  /** The tills with a standalone card machine that took payments that day and will not be counted in a later shift. */
   cardMachines: z.array(id),
-  /** Card payments at the shift's tills that have no answer yet. */
+  /** Pending card payments at the shift's tills. */
   openPayments: z.array(
     z.looseObject({ orderId: id, number: z.string(), terminalId: id, amountMinor, currency }),
   ),
-  /** What the shift has made due to cards, and nobody has paid back yet. */
+  /** Card refunds that became due during the shift and are still unpaid. */
   openRefunds: z.array(z.looseObject({ orderId: id, number: z.string(), amountMinor, currency })).optional(),
 })
 export type ToCount = z.infer<typeof toCount>
@@ -82,13 +85,13 @@ const countResult = z.discriminatedUnion('is', [
 ])
 export type CountResult = z.infer<typeof countResult>
 
-/** What a shift has done so far. It has too few sales to give the drawer's cash away. */
+/** A shift's activity so far. It lists too few sales to reveal how much cash is in the drawer. */
 const activity = z.looseObject({
   sales: z.number(),
   tickets: z.number(),
   /** In the shift's currency, less refunds. */
   cardsMinor: z.number(),
-  /** More cash has left the drawer than it was given, or would with `aboutToPayMinor`. */
+  /** More cash has left the drawer than went in, or would have after paying `aboutToPayMinor`. */
   isOverdrawn: z.boolean().optional(),
   /** The newest first. */
   lastSales: z.array(
@@ -96,11 +99,11 @@ const activity = z.looseObject({
       orderId: id,
       number: z.string(),
       at: instant,
-      /** The audit's action: a sale, or a later step such as a refund. */
+      /** The audit action: a sale, or a later step such as a refund. */
       action: z.string(),
       methods: z.array(paymentMethod),
       amountMinor: z.number(),
-      /** In an order's newest row: what is due back now. */
+      /** The refund currently due. Set only on an order's newest row. */
       dueMinor: z.number().optional(),
       currency,
     }),
@@ -109,21 +112,21 @@ const activity = z.looseObject({
 })
 export type Activity = z.infer<typeof activity>
 
-/** Names a shift. A request about a shift that was closed meanwhile never reaches its drawer's next one. */
+/** Identifies a shift, so that a request for a closed shift is never applied to the drawer's next one. */
 const ofShift = z.strictObject({ shift: shiftMark })
 const step = ofShift.extend({ operationId: id })
 const days = z.strictObject({ from: businessDay, until: businessDay })
 const done = z.looseObject({})
 const mayFail = refusing('SHIFT_IS', 'NOT_FOUND', 'EDITED_MEANWHILE', 'PAPER_NUMBERS_NEEDED')
 
-/** Drawers, their shifts and movements. The page generates `operationId`, and keeps it through all tries. */
+/** Drawers, shifts and cash movements. The page generates `operationId` and reuses it for every retry. */
 export const drawersContract = {
-  /** The drawers of the venue, now and at each change. */
+  /** Streams the state of the venue's drawers. */
   state: reads('cashier').output(eventIterator(drawersState)),
 
   /**
-   * Opens a shift, and puts its tray into this till. A tray that was in the till waits to be counted. The safe gives
-   * or takes the difference between the float and the tray's rest.
+   * Opens a shift and puts its tray into this till. Any tray already in the till is set aside for counting. The
+   * difference between the float and the cash left in the tray is moved to or from the safe.
    */
   open: writes('cashier')
     .input(z.strictObject({ operationId: id, drawer: drawerNumber.min(1), floatMinor: amountMinor }))
@@ -131,17 +134,18 @@ export const drawersContract = {
     .errors(mayFail),
   /** Puts a paused shift's tray into this till. A tray that was in the till is paused. */
   putIn: writes('cashier').input(step).output(done).errors(mayFail),
-  /** Takes a tray out of this till. A manager may take it out of any till, even a dead one. */
+  /** Takes a tray out of this till. A manager can take one out of any till, even one that has failed. */
   takeOut: writes('cashier')
     .input(step.extend({ to: z.enum(['paused', 'counting']) }))
     .output(done)
     .errors(mayFail),
-  /** The manager answers for the shift from now on. If it can still sell, its tray goes into this till. */
+  /** Makes the manager responsible for the shift. If the shift can still sell, its tray moves to this till. */
   takeOver: writes('manager').input(step).output(done).errors(mayFail),
 
   /**
-   * Records a movement. A cashier moves cash only for the tray in this till. `shift` is absent for the safe. The
-   * witness is a supervisor other than the caller. `corrects` must be a closed shift. The answer names the slip.
+   * Records a movement. A cashier can move cash only for the tray in this till. `shift` is absent for the safe. The
+   * witness must be a supervisor other than the caller, and `corrects` must be a closed shift. The result identifies the
+   * slip.
    */
   move: writes('cashier')
     .input(
@@ -155,9 +159,9 @@ export const drawersContract = {
           reason: z.string().trim().max(300),
           corrects: shiftMark.optional(),
           witness: witness.optional(),
-          /** Nobody is there to approve a cash out. The venue may allow that. */
+          /** No supervisor is available to approve a cash out. The venue's rules may allow this. */
           isAlone: z.boolean().optional(),
-          /** Refuses more than the drawer or the safe should hold, so that the page can ask first. */
+          /** Refuses an amount above the expected balance of the drawer or safe, so that the page can ask for confirmation. */
           unlessShort: z.boolean().optional(),
         })
         .refine(({ kind, reason }) => reason !== '' || !needsReason(kind), { path: ['reason'] }),
@@ -175,36 +179,36 @@ export const drawersContract = {
       ),
     }),
 
-  /** Takes a movement back with another one that names it. Its shifts must not be closed. */
+  /** Reverses a movement by recording an opposite one that refers to it. Its shifts must not be closed. */
   reverse: writes('cashier')
     .input(z.strictObject({ operationId: id, day: businessDay, number: z.number().int().min(1) }))
     .output(done)
     .errors(mayFail),
-  /** Books all loose cash of one of the shift's tills to its drawer, unless the sum is another by now. */
+  /** Assigns all loose cash at one of the shift's tills to its drawer, unless the amount has changed. */
   takeIn: writes('cashier').input(step.extend(looseCash.shape)).output(done).errors(mayFail),
-  /** For a tray. */
+  /** For trays only. */
   activity: reads('cashier')
     .input(ofShift.extend({ aboutToPayMinor: z.number().int().min(0).optional() }))
     .output(activity)
     .errors(mayFail),
-  /** Records a count that does not end the shift, and tells its difference. */
+  /** Records a spot check, which does not end the shift, and returns the difference. */
   spotCount: writes('cashier')
     .input(step.extend({ cashMinor: amountMinor }))
     .output(spotCount)
     .errors(mayFail),
 
-  /** An X report. The audit trail records who asked. A cashier sees no cash before the first count. */
+  /** An X report. The audit trail records who requested it. Cashiers see no cash figures before the first count. */
   interim: writes('cashier').input(step).output(interim).errors(mayFail),
-  /** What a count of this shift must ask for, and what is still open. */
+  /** What must be counted for this shift, and what is still outstanding. */
   toCount: reads('cashier').input(ofShift).output(toCount).errors(mayFail),
-  /** Takes the tray out, records a count, and only then tells what was expected. It may be counted again. */
+  /** Takes the tray out and records a count before revealing the expected amount. Recounts are allowed. */
   count: writes('cashier')
     .input(step.extend({ counted }))
     .output(countResult)
     .errors({ ...mayFail, ...refusing('DISK_FAILED') }),
   /**
-   * Closes a counted shift, and makes its Z report; if that exists already, returns it. `restMinor` stays in the
-   * tray, by default as much as its float. The other cash goes to the safe.
+   * Closes a counted shift and creates its Z report, or returns the existing one. `restMinor` stays in the tray and
+   * defaults to the float. The remaining cash goes to the safe.
    */
   close: writes('cashier')
     .input(step.extend({ restMinor: amountMinor.optional(), note: z.string().trim().max(300).optional() }))
@@ -218,27 +222,27 @@ export const drawersContract = {
     .errors(mayFail),
 
   closing: reads('cashier').input(ofShift).output(closing).errors(refusing('NOT_FOUND')),
-  /** The closed shifts and the movements of these business days, each in the order of their numbers. */
+  /** The closed shifts and movements of these business days, each sorted by number. */
   days: reads('manager')
     .input(days)
     .output(
       z.looseObject({
         closings: z.array(closing),
-        /** The safe's Z reports that were made on these days, whenever their shifts began. */
+        /** The safe's Z reports created on these days, regardless of when their shifts began. */
         safeCounts: z.array(z.object({ day: businessDay, closing })).optional(),
         movements: z.array(movement),
-        /** Reports have all these movements from this revision on. */
+        /** The revision from which reports include all these movements. */
         movedAtRevision: z.number().optional(),
         cardDays: z.array(cardDay).optional(),
         alone: z.array(doneAlone).optional(),
-        /** By id. */
+        /** Keyed by terminal id. */
         tillNames: z.record(z.string(), z.string()).optional(),
       }),
     ),
 
-  /** The last numbers that the venue and this till are known to have given. */
+  /** The last numbers known to have been issued by the venue and this till. */
   lastNumbers: reads('cashier').input(z.strictObject({})).output(paperNumbers),
-  /** Answers `asksPaperOf` for the whole venue. A series that is left out has no higher number on paper. */
+  /** Resolves `asksPaperOf` for the whole venue. Omitting a series means that no higher number was printed. */
   goOnAfter: writes('cashier')
     .input(z.strictObject({ operationId: id, numbers: somePaperNumbers }))
     .output(done)

@@ -4,14 +4,14 @@ import type { PostingFigures } from './posting'
 export const amountOf = (rows: readonly { amountMinor: number }[]): number =>
   sum(rows.map(({ amountMinor }) => amountMinor))
 
-/** What was sold, less what came back. */
+/** Sales less returns. */
 export const turnoverMinor = ({
   tickets,
   feesMinor,
   goods,
 }: Pick<PostingFigures, 'tickets' | 'feesMinor' | 'goods'>) => amountOf(tickets) + feesMinor + amountOf(goods)
 
-/** Adds up the `added` fields of rows that have the same name, and sorts the rows by it. */
+/** Totals the `added` fields of rows with the same name, and sorts the rows by name. */
 export function merged<Added extends string, Row extends Record<Added, number>>(
   rows: readonly Row[],
   added: readonly Added[],

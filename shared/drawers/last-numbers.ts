@@ -3,21 +3,21 @@ import { businessDay } from './shift-mark'
 
 const last = z.number().int().min(0)
 
-/** The last numbers that the venue has given to its shifts, movements, Z reports and settlements. */
+/** The last numbers issued for the venue's shifts, movements, Z reports and settlements. */
 export const lastNumbers = z.object({
   lastShift: last,
   lastMovement: last,
   lastZ: last,
   lastSettlement: last.optional(),
-  /** By the number of their settlement. */
+  /** Keyed by settlement number. */
   lastSupplements: z.record(z.string(), last).optional(),
 })
 export type LastDrawerNumbers = z.infer<typeof lastNumbers>
 
-/** The first and the last business day that something may belong to, which a restore has lost. */
+/** The range of business days that records lost in a restore may belong to. */
 export const doubtedDays = z.tuple([businessDay, businessDay])
 
-/** Z reports or movements that a restore has lost. */
+/** Z reports or movements lost in a restore. */
 export const skippedNumbers = z.looseObject({ from: last, to: last, days: doubtedDays })
 
 export const noNumbers: LastDrawerNumbers = { lastShift: 0, lastMovement: 0, lastZ: 0 }
@@ -36,5 +36,5 @@ export function highest(...all: readonly LastDrawerNumbers[]): LastDrawerNumbers
   }
 }
 
-/** A till's last order, receipt or invoice that exists only on paper, because another computer had the till's id before. */
+/** A till's last order, receipt or invoice that exists only on paper, because another computer previously used the till's id. */
 export const skippedPapers = z.looseObject({ upTo: z.array(z.string()), days: doubtedDays })

@@ -6,10 +6,10 @@ import type { Role } from '../users/roles'
 import { type DrawerRules, usualCashOutMinor } from './shift'
 import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 
-/** `drawer` is the one that the movement is made for; `outside` is no drawer of the venue. */
+/** `drawer` is the drawer that the movement is for; `outside` is anywhere other than the venue's drawers. */
 type CashLocation = 'drawer' | 'safe' | 'outside'
 
-/** The movements that people make: where the cash comes from and goes to, and who may move it. */
+/** The manual movements, each with its source, destination and required role. */
 export const movementWays = {
   'change-in': { from: 'safe', to: 'drawer', needs: 'cashier' },
   drop: { from: 'drawer', to: 'safe', needs: 'cashier' },
@@ -25,14 +25,14 @@ export type MadeKind = keyof typeof movementWays
 export const madeKind = z.enum(Object.keys(movementWays) as MadeKind[])
 
 /**
- * The till adds two kinds by itself: `float`, where a shift opens with more or less than the rest in its tray, and
- * `takings`, which a closed shift hands over. Both lie outside the tray's shift, so they name only the safe's.
- * `no-shift` books cash to a drawer that its till took or paid out while no drawer was in it.
+ * The till creates two kinds automatically: `float`, when a shift opens with more or less than was left in its tray, and
+ * `takings`, handed over when a shift closes. Both fall outside the tray's shift, so they refer only to the safe's shift.
+ * `no-shift` assigns to a drawer the cash that its till took or paid out without one.
  */
 export const movementKind = z.enum([...madeKind.options, 'float', 'takings', 'no-shift', 'other'])
 export type MovementKind = z.infer<typeof movementKind>
 
-/** Cash that goes into or out of a drawer without a sale. Movements are numbered through the whole venue. */
+/** Cash moved into or out of a drawer without a sale. Movements share one venue-wide number sequence. */
 export const movement = z.looseObject({
   number: z.number().int().min(1),
   day: businessDay,
@@ -44,7 +44,7 @@ export const movement = z.looseObject({
   to: shiftMark.optional(),
   /** For a correction: the closed shift that was wrong. */
   corrects: shiftMark.optional(),
-  /** The number of the movement that this one takes back. It has that one's kind, and its ends the other way round. */
+  /** The number of the movement that this one reverses. A reversal has the same kind, with source and destination swapped. */
   reverses: z.number().int().optional(),
   /** For `no-shift`: the till that took the cash. */
   takenAt: id.optional(),
@@ -61,13 +61,13 @@ export type Movement = z.infer<typeof movement>
 export const witness = z.strictObject({ username: nameId, pin: z.string().max(40) })
 export type MovementWitness = z.infer<typeof witness>
 
-/** Whether a movement takes more cash out of the venue than a cashier may by herself. */
+/** Whether a movement takes more cash out of the venue than a cashier may without approval. */
 export const isAboveCashOutLimit = (
   { kind, amountMinor }: Pick<Movement, 'kind' | 'amountMinor'>,
   { cashOutUpToMinor = usualCashOutMinor }: DrawerRules,
 ): boolean => kind === 'petty-cash' && amountMinor > cashOutUpToMinor
 
-/** Whether a movement can be taken back: somebody made it, and it is neither a reversal nor reversed. */
+/** Whether a movement can be reversed: it is manual, is not a reversal and has not been reversed. */
 export const isReversible = (
   of: Movement,
   sameDay: readonly Movement[],
@@ -77,14 +77,14 @@ export const isReversible = (
   !of.reverses &&
   !sameDay.some(({ reverses }) => reverses === of.number)
 
-/** Who may take a movement back at its tray's till. What a supervisor has confirmed, a cashier cannot. */
+/** The role required to reverse a movement at its tray's till. A cashier cannot reverse one that a supervisor confirmed. */
 export const roleToReverse = ({ kind, witness }: Pick<Movement, 'witness'> & { kind: MadeKind }) =>
   witness ? 'manager' : movementWays[kind].needs
 
-/** What a movement adds to the cash of a shift; negative if it takes cash out, 0 if it concerns others. */
+/** The cash that a movement adds to a shift: negative for cash taken out, 0 if the shift is not involved. */
 export const movedInto = (shift: number, { from, to, amountMinor }: Movement): number =>
   (to?.number === shift ? amountMinor : 0) - (from?.number === shift ? amountMinor : 0)
 
-/** Cash that only goes between a drawer and the safe explains itself. */
+/** Transfers between a drawer and the safe need no reason. */
 export const needsReason = (kind: MadeKind): boolean =>
   [movementWays[kind].from, movementWays[kind].to].includes('outside')

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { numberPrefix, numberText } from '../orders/numbers'
 
-/** The series that stand on paper: the venue's, and those of one till. */
+/** The number series on printed documents: venue-wide and per till. */
 export const venueSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
 export const tillSeries = ['lastOrder', 'lastReceipt', 'lastInvoice'] as const
 export const paperSeries = z.enum([...venueSeries, ...tillSeries])
@@ -12,7 +12,7 @@ export const paperNumbers = z.record(paperSeries, last)
 export type DocumentNumbers = z.infer<typeof paperNumbers>
 export const somePaperNumbers = z.partialRecord(paperSeries, last)
 
-/** The numbers as a Z report prints them: the venue's, and those of its tills by their ids. */
+/** The numbers printed on a Z report: the venue's, and each till's keyed by terminal id. */
 export const printedNumbers = z.looseObject({
   house: z.record(z.string(), last),
   tills: z.record(z.string(), z.record(z.string(), last)),
@@ -25,7 +25,7 @@ const isOfTill = (series: DocumentSeries): series is keyof typeof kinds => serie
 export const printedNumber = (terminalId: string, series: keyof typeof kinds, number: number) =>
   numberText(terminalId, kinds[series], number)
 
-/** Reads the digits, or the whole number as it is printed. Another till's or another series' number is `NaN`. */
+/** Parses either the digits or the full printed number. Returns `NaN` for a number from another till or series. */
 export function typedNumber(terminalId: string, series: DocumentSeries, typed: string): number {
   const prefix = isOfTill(series) ? numberPrefix(terminalId, kinds[series]) : ''
   const whole = typed.trim().toUpperCase()
@@ -33,7 +33,7 @@ export function typedNumber(terminalId: string, series: DocumentSeries, typed: s
   return /^\d+$/.test(digits) ? Number(digits) : Number.NaN
 }
 
-/** `above-shifts`: each Z report closes a shift, so there are never more of them. */
+/** `above-shifts`: each Z report closes a shift, so there cannot be more Z reports than shifts. */
 export const wrongNumber = z.looseObject({
   series: paperSeries,
   why: z.enum(['lower', 'absurd', 'above-shifts']),
@@ -41,7 +41,7 @@ export const wrongNumber = z.looseObject({
 })
 export type WrongNumber = z.infer<typeof wrongNumber>
 
-/** More than a busy venue gives in the months that a backup may be old. */
+/** More numbers than a busy venue would issue in the months since a backup was made. */
 const skipsAtMost: DocumentNumbers = {
   lastZ: 1_000,
   lastShift: 1_000,
@@ -52,7 +52,7 @@ const skipsAtMost: DocumentNumbers = {
   lastInvoice: 10_000,
 }
 
-/** The numbers that cannot be the last ones on paper. */
+/** The entered numbers that cannot be the last ones printed. */
 export function wrongNumbers(known: DocumentNumbers, paper: DocumentNumbers): WrongNumber[] {
   return paperSeries.options.flatMap((series): WrongNumber[] => {
     const wrong = (why: WrongNumber['why']) => [{ series, why, known: known[series] }]

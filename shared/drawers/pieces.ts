@@ -18,11 +18,11 @@ const pieces: Record<string, readonly number[]> = {
   USD: [100, 50, 20, 10, 5, 2, 1, 0.5, 0.25, 0.1, 0.05, 0.01],
 }
 
-/** A currency's notes and coins in minor units, the largest first. None: its cash is counted as one sum. */
+/** A currency's notes and coins in minor units, largest first. If empty, cash is counted as a single total. */
 export const piecesOf = (currency: string): number[] =>
   (pieces[currency] ?? []).map(value => Math.round(value * 10 ** currencyDigits(currency)))
 
-/** The smallest note, and the largest that a counter often sees, in whole units. */
+/** The smallest note and the largest common one, in whole units. */
 const notes: Record<string, readonly [smallest: number, usual: number]> = {
   AUD: [5, 100],
   CAD: [5, 100],

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { order } from '../orders/order'
 import { figuresOf } from './posted-step'
 
-it('books cash that is rounded down to nothing as rounding, and holds nothing for the customer', () => {
+it('posts cash rounded down to zero as rounding, and holds nothing for the customer', () => {
   const at = '2026-11-20T12:00:00.000Z'
   const after = order.parse({
     orderId: 'o1',

@@ -14,7 +14,7 @@ export interface OrderChange {
   /** Absent if the order is new to the books. */
   before?: Order
   after: Order
-  /** Absent: all steps that `before` lacks. */
+  /** If absent, covers all steps that are not in `before`. */
   operationId?: string
 }
 
@@ -23,7 +23,7 @@ type PostedMoney = PostingFigures['money'][number] & { roundingMinor: number }
 const isTaken = ({ status }: Payment) => status !== 'pending' && status !== 'declined'
 const isPaid = ({ status }: Refund) => status !== 'due'
 
-/** The money that has changed hands for an order, by an id that stays the same through its steps. */
+/** An order's payments and refunds, keyed by an id that is stable across its steps. */
 function moneyIn(order: Order | undefined): Map<string, PostedMoney> {
   const { payments = [], refunds = [] } = order ?? {}
   const row = (id: string, of: Payment | Refund, way: 'in' | 'out'): [string, PostedMoney] => {
@@ -50,8 +50,8 @@ function moneyMoved({ before, after }: OrderChange): PostedMoney[] {
 }
 
 /**
- * What a sale or a step does to the books.
- * @param isAdvance whether a performance that starts then is on a later business day
+ * The effect of a sale or step on the books.
+ * @param isAdvance whether a performance starting at that time falls on a later business day
  */
 export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): PostingFigures {
   const { before, after, operationId } = change
@@ -61,7 +61,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
     !before || (flow.operationId ? isMeant(flow.operationId) : isSold)
   const flows = flowsOf(after).filter(isNow)
   const moved = moneyMoved(change)
-  // A refund that the guest leaves to the venue moves no money.
+  // A refund that the customer donates to the venue moves no money.
   const money = moved.filter(({ method }) => method !== 'donation')
   const donated = moved.filter(entry => !money.includes(entry))
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
@@ -99,7 +99,7 @@ function taxRows(flows: readonly TicketFlow[], order: Order): PostingFigures['ta
   })
 }
 
-/** A gift card is in no tax's gross amount: the tax is in what it pays for. A donation bears none. */
+/** Gift cards are excluded from taxable gross amounts, because the goods they pay for are taxed. Donations are not taxed. */
 function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Partial<PostingFigures> {
   const moved = { way: quantity > 0 ? 'sold' : 'back', count: 1, amountMinor: paidMinor } as const
   if (line.kind === 'gift') return { goods: [{ kind: 'gift-card', ...moved }] }
@@ -124,7 +124,7 @@ const ticketRow = (
   amountMinor: worth.paidMinor - worth.feeMinor,
 })
 
-/** The order with `shift` on each payment and refund whose money this step moves. */
+/** Returns the order with `shift` set on each payment and refund whose money moves in this step. */
 export function withMoneyMarked({ before, after }: OrderChange, shift: ShiftMark): Order {
   const known = moneyIn(before)
   const isNew = (payment: Payment) => isTaken(payment) && known.get(`in ${payment.paymentId}`)?.method !== payment.method
@@ -140,11 +140,11 @@ export function withMoneyMarked({ before, after }: OrderChange, shift: ShiftMark
 const waitingCash = (order?: Order) =>
   order?.payments.filter(({ method, status }) => method === 'cash' && status === 'pending').length ?? 0
 
-/** Whether a step moves cash, or takes cash that waits beside a card. */
+/** Whether a step moves cash, or accepts cash while a card payment is pending. */
 export const handlesCash = (change: OrderChange): boolean =>
   waitingCash(change.after) > waitingCash(change.before) ||
   moneyMoved(change).some(entry => entry.method === 'cash')
 
-/** Whether cash was handed over beside a card earlier, and this step takes no other payment. */
+/** Whether cash was accepted earlier alongside a card payment, and this step takes no other payment. */
 export const settlesWaitingCash = ({ before, after }: OrderChange): boolean =>
   waitingCash(before) > 0 && after.payments.length === before?.payments.length

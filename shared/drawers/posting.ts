@@ -7,15 +7,15 @@ import { businessDay, shiftMark } from './shift-mark'
 
 const signed = z.number().int()
 
-/** How many, and for how much. The amount is negative for what the venue gives back. */
+/** A count and an amount. The amount is negative for refunds. */
 export const tally = z.looseObject({ count: signed, amountMinor: signed })
 
 /**
- * What one or more sales and steps did to the books, in one currency. It always balances: the money equals the
- * tickets, fees, goods and rounding, plus what is held.
+ * The effect of one or more sales and steps on the books, in one currency. It always balances: the money equals tickets,
+ * fees, goods and rounding, plus the amount held.
  */
 export const figures = z.looseObject({
-  /** As it changed hands, so cash includes its rounding. `corrected`: booked from one method to another. */
+  /** The amounts actually paid, so cash includes rounding. `corrected` means moved from one payment method to another. */
   money: z.array(tally.extend({ method: paymentMethod, way: z.enum(['in', 'out', 'corrected']) })),
   /** After discounts, without fees. */
   tickets: z.array(
@@ -26,7 +26,7 @@ export const figures = z.looseObject({
       isFree: z.boolean().optional(),
       /** Its performance is on a later business day. */
       isAdvance: z.boolean().optional(),
-      /** It is a date of a season ticket. */
+      /** The ticket is part of a season ticket. */
       isOfSeason: z.boolean().optional(),
     }),
   ),
@@ -34,7 +34,7 @@ export const figures = z.looseObject({
     tally.extend({
       kind: z.enum(['gift-card', 'article', 'donation']),
       articleId: id.optional(),
-      /** A donation that the guest has left of a refund. */
+      /** A refund, or part of one, that the customer donated. */
       isLeft: z.boolean().optional(),
       way: z.enum(['sold', 'back']),
     }),
@@ -44,18 +44,18 @@ export const figures = z.looseObject({
   feesMinor: signed,
   discountsMinor: signed,
   roundingMinor: signed,
-  /** Money that belongs to customers: it has bought nothing yet, or is due back. */
+  /** Money held for customers: either not yet spent or due as a refund. */
   heldMinor: signed,
   /** How many vouchers were used. */
   vouchers: signed,
-  /** How many tickets were printed again. */
+  /** How many tickets were reprinted. */
   reprints: signed,
 })
 export type PostingFigures = z.infer<typeof figures>
 
 /**
- * The figures of one sale or step. It stands in that step's audit record, whose hash seals it. So it never changes,
- * whatever happens to the order later. It has numbers and keys only.
+ * The figures of one sale or step. They are stored in that step's audit record and sealed by its hash, so later changes
+ * to the order never affect them. A posting contains only numbers and keys.
  */
 export const posting = figures.extend({
   day: businessDay,
@@ -63,9 +63,9 @@ export const posting = figures.extend({
   currency,
   /** The number of the till's receipt, if the step has one. */
   receipt: signed.optional(),
-  /** For a payment that is booked to another method: where and when it was taken. */
+  /** For a payment method correction: where and when the original payment was taken. */
   corrects: z.looseObject({ terminalId: id, day: businessDay, at: instant.optional() }).optional(),
-  /** For a recovery after a restore: the sale or step that it books again, and the numbers of its receipts. */
+  /** For a recovery after a restore: the sale or step being reposted, and its receipt numbers. */
   origin: z
     .looseObject({
       actor: z.string(),

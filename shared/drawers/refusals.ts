@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { none } from '../base/refusal-data'
 import { wrongNumber } from './paper-numbers'
 
-/** Drawers and their shifts. */
+/** Refusals related to drawers and shifts. */
 export const drawerRefusals = {
-  /** Cash needs a tray in this till. `day-over`: the tray's shift belongs to an earlier business day. */
+  /** Handling cash requires a tray in this till. `day-over`: the tray's shift belongs to an earlier business day. */
   NO_SHIFT: { status: 409, data: z.looseObject({ why: z.enum(['none', 'day-over']) }) },
   /** `over`: its business day has ended. `terminalId`: the till that the tray is in. */
   SHIFT_IS: {
@@ -15,10 +15,10 @@ export const drawerRefusals = {
       terminalId: z.string().optional(),
     }),
   },
-  /** The books have less cash there. The sum stays unsaid, because the cashier counts blind. */
+  /** The expected balance is too low. The amount is withheld because cashiers count blind. */
   HOLDS_LESS: { status: 409, data: z.looseObject({ isSafe: z.boolean() }) },
   WITNESS_NEEDED: { status: 403, data: none },
-  /** After a restore, a till that is off may have given numbers that nobody else knows. */
+  /** After a restore, a till that is switched off may have issued numbers unknown to the cluster. */
   PAPER_NUMBERS_NEEDED: { status: 409, data: none },
   PAPER_NUMBER_WRONG: { status: 422, data: wrongNumber },
 } as const

@@ -18,25 +18,28 @@ const section = figures.extend({
   sellers: z.array(tally.extend({ username: z.string() })),
   /** Negative amounts left the drawer. */
   movements: z.array(tally.extend({ kind: movementKind })),
-  /** The voids, whether their money has gone back or is still due. */
+  /** All voids, whether already refunded or not. */
   voids: tally.optional(),
-  /** The invoices that were issued. They are no money yet. */
+  /** The invoices issued. They do not count as money received. */
   invoices: tally.optional(),
-  /** Each cash out, with what it was for. A reversal is positive. */
+  /** Each cash out with its reason. Reversals are positive. */
   cashOut: z.array(z.looseObject({ reason: z.string(), amountMinor: signed })).optional(),
-  /** The float, the cash in `money` and the movements. Absent in a cashier's X report, since they count blind. */
+  /** The float plus the cash in `money` and the movements. Absent in a cashier's X report, because cashiers count blind. */
   expectedMinor: signed.optional(),
 })
 export type ShiftReportSection = z.infer<typeof section>
 
-/** What a shift did at one till. */
+/** A shift's activity at one till. */
 const tillPart = z.looseObject({
   terminalId: id,
   /** The numbers of its first and last receipt. */
   receipts: z.tuple([signed, signed]).optional(),
   /** The till's turnover since its first posting, by currency. */
   running: z.record(currency, signed),
-  /** The hash of its last posting's audit record, which seals all earlier ones. Empty if other tills recovered all of them. */
+  /**
+   * The hash of the audit record of its last posting, which seals all earlier ones. Empty if all its postings were
+   * recovered by other tills.
+   */
   hash: z.string(),
 })
 
@@ -56,30 +59,30 @@ export const closing = z.looseObject({
   z: z.number().int().min(1),
   shift,
   report: shiftReport,
-  /** The cluster's revision at which the report was worked out. */
+  /** The cluster revision at which the report was calculated. */
   revision: signed,
   at: instant,
   by: nameId,
   terminalId: id,
-  /** What stays in the drawer. The other cash went to the safe. */
+  /** The cash left in the drawer. The remainder went to the safe. */
   rest: cashSums,
-  /** The ends of day that its tills' card terminals had made for its business day. */
+  /** The end-of-day records from its tills' card terminals for its business day. */
   cardDays: z.array(cardDay).optional(),
-  /** The last numbers that were given, its own included. A restore may ask for them. */
+  /** The last numbers issued, including this report's. They may be needed after a restore. */
   lastNumbers: printedNumbers.optional(),
   version: z.string().optional(),
   previousHash: z.string(),
   /** Seals the fields above. */
   hash: z.string(),
-  /** The closer's words on a difference. */
+  /** An explanation of any difference, entered at closing. */
   note: z.string().max(300).optional(),
-  /** What each event and its price types were called then, by their ids. */
+  /** The names of each event and its price types at closing, keyed by id. */
   labels: z.record(id, z.looseObject({ name: z.string(), start: instant, prices: z.record(id, z.string()) })),
   approved: z.looseObject({ at: instant, by: nameId }).optional(),
 })
 export type Closing = z.infer<typeof closing>
 
-/** A posting with what its audit record says beside it. */
+/** A posting with additional fields from its audit record. */
 export interface OrderPosting {
   posting: Posting
   terminalId: string
@@ -91,7 +94,7 @@ export interface OrderPosting {
   hash: string
 }
 
-/** Everything that happened in a shift. Each till's postings are in the order in which they were made. */
+/** Everything that happened in a shift. Each till's postings are in chronological order. */
 export interface ShiftRecords {
   posted: readonly OrderPosting[]
   movements: readonly Movement[]
@@ -99,7 +102,7 @@ export interface ShiftRecords {
   invoices?: readonly { currency: string; amountMinor: number }[]
 }
 
-/** Adds a shift up. The same records always give the same report. */
+/** Totals a shift. The same records always produce the same report. */
 export function reportOf(
   of: Shift,
   { posted, movements, openings, invoices = [] }: ShiftRecords,
@@ -169,11 +172,11 @@ function tillsOf(posted: readonly OrderPosting[]): ShiftReport['tills'] {
   return [...tills.values()].sort((one, other) => (one.terminalId < other.terminalId ? -1 : 1))
 }
 
-/** The ends of day of the card terminals at a shift's tills. */
+/** The end-of-day records of the card terminals at a shift's tills. */
 export const cardDaysOf = ({ day, stints }: Shift, all: readonly CardDay[]): CardDay[] =>
   all.filter(cardDay => cardDay.day === day && stints.some(({ terminalId }) => terminalId === cardDay.terminalId))
 
-/** The report without the cash that the drawer should hold. */
+/** The report without the expected cash. */
 export const blinded = (report: ShiftReport): ShiftReport => ({
   ...report,
   sections: report.sections.map(({ expectedMinor: _hidden, money, ...shown }) => ({
@@ -182,6 +185,6 @@ export const blinded = (report: ShiftReport): ShiftReport => ({
   })),
 })
 
-/** The cash that the last count found, less what was expected: negative if cash is missing. */
+/** The last counted cash less the expected cash. Negative if the drawer is short. */
 export const differenceMinor = ({ counts }: Shift, { currency: code, expectedMinor = 0 }: ShiftReportSection): number =>
   (counts.at(-1)?.cash[code] ?? 0) - expectedMinor

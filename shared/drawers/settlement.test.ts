@@ -11,7 +11,7 @@ function close(closed: Settlement[], eventIds: string[], nets: Record<string, nu
 }
 const first = close([], ['a', 'b'], { a: 101, b: 200, c: 400 })
 
-it('makes a supplement for all events of a settlement, and rounds the share of the whole', () => {
+it('creates a supplement for all events in a settlement, and rounds the share on the total', () => {
   expect(first).toMatchObject({ number: 1, supplement: 0, netMinor: 301, dueMinor: 151 })
   expect(close([first], ['b'], { a: 102, b: 200, c: 900 })).toMatchObject({
     number: 1,
@@ -21,17 +21,17 @@ it('makes a supplement for all events of a settlement, and rounds the share of t
   })
 })
 
-it('takes back what was paid for an event that has no sales any more', () => {
+it('reclaims the payment for an event that no longer has any sales', () => {
   expect(close([first], ['a'], { a: 101 })).toMatchObject({ lines: [{ net: -200 }], dueMinor: -100 })
 })
 
-it('gives other events and other currencies the next number, and mixes no settled event with them', () => {
+it('gives other events and currencies the next number, and does not mix them with settled events', () => {
   expect(close([first], ['c'], { c: 400 })).toMatchObject({ number: 2, supplement: 0, dueMinor: 200 })
   expect(close([first], ['a'], { a: 400 }, 'CHF')).toMatchObject({ number: 2, supplement: 0 })
   expect(close([first], ['a', 'c'], { a: 101, c: 400 })).toBeUndefined()
 })
 
-it('goes on after the numbers that a restore has lost', () => {
+it('skips the numbers lost in a restore', () => {
   const last = { ...noNumbers, lastSettlement: 4, lastSupplements: { 1: 2, 3: 7 } }
   const now = ['a', 'c'].map(id => lineOf([id, id, null, null, 1, 5, 0, 0, 5]))
   const next = (eventId: string) =>
@@ -49,13 +49,13 @@ function settle(closed: Settlement[], agreed: SettlementTerms, net: number, card
   return made
 }
 
-it('pays a guarantee once, then what the share exceeds it by, and never takes back more than that', () => {
+it('pays a guarantee once, then only the share above it, and never reclaims more than that excess', () => {
   const closed: Settlement[] = []
   const agreed = { ...half, guaranteeMinor: 500 }
   expect([0, 900, 1_200, 100].map(net => settle(closed, agreed, net).dueMinor)).toEqual([500, 0, 100, -100])
 })
 
-it('takes commission and royalties off before the share, and follows a payment that was rebooked to cash', () => {
+it('deducts commission and royalties before the share, and reflects a payment corrected to cash', () => {
   const closed: Settlement[] = []
   const agreed = { ...half, commissionBasisPoints: 2_00, royaltyBasisPoints: 10_00 }
   expect(settle(closed, agreed, 1_000_00, 500_00).dueMinor).toBe(445_00)
@@ -64,7 +64,7 @@ it('takes commission and royalties off before the share, and follows a payment t
   expect([rebooked, settle(closed, half, 1_000_00, 400_00)].map(hasNews)).toEqual([true, false])
 })
 
-it('keeps the share of an earlier release’s settlement, and gives that release the costs as one line', () => {
+it('keeps the share of a settlement from an earlier release, and stores the costs as one line for that release', () => {
   const old = { ...settle([], half, 200), costsMinor: 30, costsFor: 'Piano', dueMinor: 70 }
   const costs = ['Light', 'Sound'].map(what => ({ what, amountMinor: 400 }))
   expect(settle([old], { shareBasisPoints: 0, guaranteeMinor: 9_000, costs }, 300)).toMatchObject({

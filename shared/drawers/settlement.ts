@@ -10,7 +10,7 @@ import { applyTerms, longestCostName, type SettlementTerms, terms } from './term
 const figure = z.number().int()
 const figures = ['tickets', 'gross', 'fees', 'tax', 'net'] as const
 
-/** An event's row of the report `statement`. On a supplement, its figures are what has changed. */
+/** An event's row in the `statement` report. In a supplement, the figures are differences. */
 const line = z.looseObject({
   eventId: id,
   event: z.string(),
@@ -24,10 +24,10 @@ const line = z.looseObject({
 })
 export type SettlementLine = z.infer<typeof line>
 
-/** How many performances one settlement takes. */
+/** The maximum number of performances in one settlement. */
 export const mostSettled = 1_000
 
-/** How the places of a settlement's events stood at its closing. A supplement has all of them too, not the changes. */
+/** The sales figures for a settlement's events at closing. A supplement also stores the full figures, not differences. */
 const sales = z.looseObject({
   capacity: figure,
   /** Rows of the reports `statement-sales` and `statement-holds`. */
@@ -45,7 +45,7 @@ const sales = z.looseObject({
 })
 export type SettlementSales = z.infer<typeof sales>
 
-/** A settlement or supplement before it is closed. A supplement's sums are what has changed. */
+/** A settlement or supplement before it is closed. A supplement's amounts are differences. */
 export const draft = terms.extend({
   number: z.number().int().min(1),
   /** 0 for the settlement itself. */
@@ -55,12 +55,12 @@ export const draft = terms.extend({
   netMinor: figure,
   /** The ticket sales that were paid by card, if a commission was agreed. */
   cardMinor: figure.optional(),
-  /** What the promoter has earned by the terms, before costs. */
+  /** The promoter's earnings under the terms, before costs. */
   shareMinor: figure,
   /** All costs as one line. Releases up to 0.10.0 write and read only this. */
   costsMinor: amountMinor,
   costsFor: z.string().max(longestCostName),
-  /** Below zero, the promoter owes the venue. */
+  /** Negative if the promoter owes the venue. */
   dueMinor: figure,
 })
 export type SettlementDraft = z.infer<typeof draft>
@@ -73,7 +73,7 @@ export const settlement = z.looseObject({
   paidBy,
   /** The number of the safe's movement, if cash changed hands. */
   movement: z.number().int().optional(),
-  /** The figures are those of the orders at this revision. */
+  /** The figures reflect the orders at this revision. */
   revision: z.number().int(),
   house: z.string(),
   /** The lines under the venue's name: its address and tax number. */
@@ -96,17 +96,17 @@ export const sumOf = <Name extends string>(
   name: Name,
 ) => all.reduce((sum, line) => sum + (line[name] ?? 0), 0)
 
-/** The events to settle, and the statement of all that their settlement covers, as it is now. */
+/** The events to settle, and the current statement for everything their settlement covers. */
 export interface SettlementInput {
   eventIds: readonly string[]
   currency: string
   now: readonly SettlementLine[]
   cardMinor?: number
-  /** After a restore, these are beyond the numbers of what is stored. */
+  /** After a restore, these can be higher than any stored number. */
   last?: LastDrawerNumbers | undefined
 }
 
-/** The settlement that has each event in this currency. */
+/** Maps each event to its settlement in this currency. */
 export const settlementsByEvent = (closed: readonly Settlement[], currency: string) =>
   new Map(
     closed
@@ -116,9 +116,9 @@ export const settlementsByEvent = (closed: readonly Settlement[], currency: stri
   )
 
 /**
- * What a statement of these events covers: themselves, or all events of the settlement that has them.
- * @returns with that settlement and its supplements as `before`; undefined unless the events are all unsettled, or all
- * of one settlement
+ * The scope of a statement for these events: the events themselves, or all events in their settlement.
+ * @returns the scope, with that settlement and its supplements as `before`; undefined unless the events are all unsettled
+ * or all in one settlement
  */
 export function scopeOf(closed: readonly Settlement[], eventIds: readonly string[], currency: string) {
   const settled = settlementsByEvent(closed, currency)
@@ -131,9 +131,9 @@ export function scopeOf(closed: readonly Settlement[], eventIds: readonly string
 }
 
 /**
- * What closing would store: a new settlement, or a supplement to the one that has these events.
- * @param closed everything that the venue has closed, in the order of its numbers
- * @returns undefined unless the events are all unsettled, or all of one settlement
+ * Previews what closing would store: a new settlement, or a supplement to the one that covers these events.
+ * @param closed all closed settlements and supplements, sorted by number
+ * @returns undefined unless the events are all unsettled or all in one settlement
  */
 export function draftOf(closed: readonly Settlement[], choice: SettlementInput, agreed: SettlementTerms): SettlementDraft | undefined {
   const { eventIds, currency, now, cardMinor = 0, last } = choice
@@ -146,7 +146,8 @@ export function draftOf(closed: readonly Settlement[], choice: SettlementInput, 
   const binding = terms.parse({ ...(first ?? agreed), costs: agreed.costs })
   const { costs = [] } = binding
   const netMinor = sumOf(lines, 'net')
-  // The terms apply to the whole, so that supplements gather no cents, and a guarantee is paid once.
+  // Apply the terms to the total, so that rounding errors do not accumulate across supplements and a guarantee is paid
+  // only once.
   const { earnedMinor } = applyTerms(binding, sumOf(before, 'netMinor') + netMinor, cardMinor)
   const shareMinor = earnedMinor - sumOf(before, 'shareMinor')
   const costsMinor = sumOf(costs, 'amountMinor')
@@ -170,7 +171,7 @@ export function draftOf(closed: readonly Settlement[], choice: SettlementInput, 
 
 const after = (stored = 0, given = 0) => Math.max(stored, given) + 1
 
-/** How the books name a settlement's paper: `#3`, and `#3.1` for its first supplement. */
+/** A settlement's reference in the books: `#3`, or `#3.1` for its first supplement. */
 export const markOfPaper = ({ number, supplement }: Pick<SettlementDraft, 'number' | 'supplement'>) =>
   supplement > 0 ? `#${number}.${supplement}` : `#${number}`
 
@@ -179,7 +180,7 @@ export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: Settlemen
   lines.length > 0 || (supplement > 0 && (shareMinor !== 0 || costsMinor > 0))
 
 /**
- * The numbers of the settlements whose sales have changed since their last paper.
+ * The numbers of the settlements whose sales have changed since they were closed or last supplemented.
  * @param now every performance in the currency
  */
 export function changedSettlements(closed: readonly Settlement[], now: readonly SettlementLine[], currency: string) {

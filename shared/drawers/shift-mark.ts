@@ -3,10 +3,10 @@ import { z } from 'zod'
 /** A business day, such as `2026-11-20`. */
 export const businessDay = z.iso.date()
 
-/** 0 is the safe; trays count from 1. */
+/** 0 is the safe; trays are numbered from 1. */
 export const drawerNumber = z.number().int().min(0).max(999)
 
-/** Names a shift on what is made in it. Shifts are numbered through the whole venue. */
+/** A reference to a shift, stored on records created in it. Shifts share one venue-wide number sequence. */
 export const shiftMark = z.looseObject({
   number: z.number().int().min(1),
   drawer: drawerNumber,

@@ -4,24 +4,24 @@ import { amountMinor, currency } from '../base/money'
 import { instant } from '../events/event'
 import { businessDay, drawerNumber, type ShiftMark, shiftMark } from './shift-mark'
 
-/** The number of the drawer that is the safe. */
+/** The drawer number of the safe. */
 export const safe = 0
 
 /** Cash by currency, in minor units. */
 export const cashSums = z.record(currency, amountMinor)
 export type CashTotals = z.infer<typeof cashSums>
 
-/** What somebody found in a drawer, without knowing what it should hold. */
+/** The result of a blind count of a drawer. */
 export const counted = z.object({
   cash: cashSums,
-  /** How many of each note and coin, where they were counted one by one. */
+  /** The quantity of each note and coin, if counted by denomination. */
   pieces: z
     .array(z.object({ currency, valueMinor: amountMinor, count: z.number().int().min(0).max(99_999) }))
     .max(100)
     .optional(),
-  /** How many paper vouchers. */
+  /** The number of paper vouchers. */
   vouchers: z.number().int().min(0).max(99_999).optional(),
-  /** The day's total of each card machine that the till does not drive. Refunds can make it negative. */
+  /** The day's total for each standalone card machine. Refunds can make it negative. */
   cardMachines: z
     .array(z.object({ terminalId: id, amountMinor: z.number().int() }))
     .max(50)
@@ -32,13 +32,13 @@ export type CountedCash = z.infer<typeof counted>
 const count = counted.loose().extend({
   at: instant,
   by: nameId,
-  /** It was typed while the cluster did not answer. */
+  /** The count was entered while the cluster was unreachable. */
   wasProvisional: z.boolean().optional(),
-  /** What the cards of each counted machine's till came to on that day up to the count, by the till's id. */
+  /** The day's card total up to the count for each till whose machine was counted, keyed by terminal id. */
   cardsExpected: z.record(id, z.number().int()).optional(),
   /** This shift's part of `cardsExpected`. */
   cardsOfShift: z.record(id, z.number().int()).optional(),
-  /** For a machine that has served at a second till: that till's cards, which are part of `cardsExpected`. */
+  /** For a machine also used at a second till: that till's card total, which is included in `cardsExpected`. */
   cardsElsewhere: z.record(id, z.looseObject({ till: id, amountMinor: z.number().int() })).optional(),
 })
 export type Count = z.infer<typeof count>
@@ -51,7 +51,7 @@ export const spotCount = z.looseObject({
 })
 export type SpotCount = z.infer<typeof spotCount>
 
-/** `open`: its tray is in a till. `paused`: taken out, and may go in again. `counting`: it sells no more. */
+/** `open`: its tray is in a till. `paused`: the tray is out, but can be put back. `counting`: it can no longer sell. */
 const shiftState = z.enum(['open', 'paused', 'counting'])
 
 /** The audit records of one till that may belong to a shift. `to` is absent while the tray is in that till. */
@@ -59,7 +59,7 @@ const stint = z.looseObject({
   terminalId: id,
   from: z.number().int(),
   to: z.number().int().optional(),
-  /** The tray was not in that till, which only finished or corrected one of its payments. */
+  /** The tray was not in that till, which only completed or corrected one of the shift's payments. */
   isCorrection: z.boolean().optional(),
 })
 export type Stint = z.infer<typeof stint>
@@ -67,10 +67,10 @@ export type Stint = z.infer<typeof stint>
 /** One session of a drawer, from its float to its count. */
 export const shift = shiftMark.extend({
   state: shiftState,
-  /** Who answers for it. Others may sell into it too. */
+  /** The cashier responsible for the shift. Others can sell on it too. */
   cashier: nameId,
   openedAt: instant,
-  /** Who answered for it at first, if a manager has taken it over. */
+  /** The original cashier, if a manager has taken over the shift. */
   openedBy: nameId.optional(),
   /** The currency that is always counted. */
   currency,
@@ -78,11 +78,11 @@ export const shift = shiftMark.extend({
   stints: z.array(stint),
   /** The first and the last business day on which it has a movement. */
   movedOn: z.tuple([businessDay, businessDay]).optional(),
-  /** The last one counts; earlier ones stay on record. */
+  /** The last count applies; earlier ones stay on record. */
   counts: z.array(count),
-  /** Counts of its own currency that did not end the shift. A difference is negative if cash was missing. */
+  /** Spot checks in the shift's own currency. A difference is negative if cash was short. */
   spotCounts: z.array(spotCount).optional(),
-  /** It comes from a backup, and may lack what the tills of these names did later. Only a Z report stores this. */
+  /** The shift was restored from a backup and may be missing later activity at the named tills. Stored only in a Z report. */
   restoredWithout: z.array(z.string()).optional(),
 })
 export type Shift = z.infer<typeof shift>
@@ -90,31 +90,31 @@ export type Shift = z.infer<typeof shift>
 /** A numbered tray, or the safe. */
 export const drawer = z.looseObject({
   number: drawerNumber,
-  /** What its last shift left in it. */
+  /** The cash left in it by its last shift. */
   rest: cashSums,
   /** The till that it was in when its last shift was closed. */
   lastTill: id.optional(),
-  /** Its shift, until that is closed. */
+  /** Its current shift, until closed. */
   shift: shift.optional(),
 })
 export type Drawer = z.infer<typeof drawer>
 
 /** How a venue handles its cash. */
 export const drawerRules = z.object({
-  /** There is no cash without a shift. */
+  /** Handling cash requires a shift. */
   isRequired: z.boolean(),
   /** Each movement prints a slip. */
   printsSlips: z.boolean(),
-  /** A movement of this amount or more needs a witness; `null`: none does. */
+  /** Movements of this amount or more need a witness. `null` means never. */
   witnessFromMinor: amountMinor.nullable(),
   /** Above this amount, a cashier's cash out needs a supervisor. Default: `usualCashOutMinor`. */
   cashOutUpToMinor: amountMinor.optional(),
-  /** A cashier who works alone may refund and take cash out with a reason. A manager approves it afterwards. */
+  /** A cashier working alone may issue refunds and take cash out, giving a reason. A manager approves them afterwards. */
   goesOnAlone: z.boolean().optional(),
 })
 export type DrawerRules = z.infer<typeof drawerRules>
 
-/** The rules of a venue that has never set any. */
+/** The default rules. */
 export const usualRules: DrawerRules = { isRequired: false, printsSlips: true, witnessFromMinor: null }
 
 export const usualCashOutMinor = 50_00
@@ -130,14 +130,14 @@ export const tillsOf = ({ stints }: Shift): string[] => [
   ...new Set(stints.flatMap(stint => (stint.isCorrection ? [] : stint.terminalId))),
 ]
 
-/** The stint at the till that a shift's tray is in, or was in last. */
+/** The shift's stint at its current or most recent till. */
 export const lastStint = (of: Shift | undefined): Stint | undefined =>
   of?.stints.findLast(({ isCorrection }) => !isCorrection)
 
-/** After a restore, a lost shift's number can be given to another one. */
+/** After a restore, the number of a lost shift may be reused. */
 export const isSameShift = (one: ShiftMark, other: ShiftMark | undefined): boolean =>
   one.number === other?.number && one.drawer === other.drawer && one.day === other.day
 
-/** Whether a tray's shift is of a business day before `today`, and still waits to be counted. */
+/** Whether a tray's shift is from a business day before `today` and has not been counted yet. */
 export const isLeftOpen = (of: Drawer, today: string): of is Drawer & { shift: Shift } =>
   of.number !== safe && of.shift !== undefined && of.shift.day < today

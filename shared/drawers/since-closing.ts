@@ -4,7 +4,7 @@ import { amountOf, merged } from './figures'
 import type { Movement } from './movement'
 import { type Closing, differenceMinor } from './report'
 
-/** What the orders say was taken in one way, at one till, in one shift or in none. */
+/** The takings recorded in the orders for one payment method, till and shift (or no shift). */
 export interface TillTakings {
   shift: number | undefined
   terminalId: string
@@ -26,14 +26,14 @@ export const takenIn = (rows: readonly (readonly ReportValue[])[]): TillTakings[
 export const sectionOf = ({ report }: Closing, currency: string) =>
   report.sections.find(section => section.currency === currency)
 
-/** The books as they are now, in one currency. */
+/** The current books, in one currency. */
 interface CashActivity {
   currency: string
   taken: readonly TillTakings[]
   movements: readonly Movement[]
 }
 
-/** A Z report is sealed. This says what has changed about its shift since, and how much of its difference is left. */
+/** Reports what has changed in a shift since its Z report was sealed, and how much of its difference remains. */
 export function sinceClosing(closing: Closing, { currency, taken, movements }: CashActivity) {
   const { shift } = closing
   const section = sectionOf(closing, currency)
@@ -43,18 +43,18 @@ export function sinceClosing(closing: Closing, { currency, taken, movements }: C
   }))
   const ordered = taken.filter(entry => entry.shift === shift.number)
   const apart = merged([...reported, ...ordered], ['amountMinor'], ({ method }) => method)
-  /** How much more the orders have than the report. Booking a payment to another method leaves it at 0. */
+  /** The amount by which the orders exceed the report. Correcting a payment method leaves it at 0. */
   const moreMinor = amountOf(apart)
   const moreCashMinor = amountOf(apart.filter(({ method }) => method === 'cash'))
-  /** What a till that was absent at the closing has brought back since. Its cash was in the drawer, and was counted. */
+  /** The amount since recovered from a till that was offline at closing. That cash was in the drawer and was counted. */
   const recoveredMinor = shift.restoredWithout ? moreMinor : 0
   const disagreesMinor = moreMinor - recoveredMinor
-  /** Cash that was booked to cards later; negative for the other way. */
+  /** Cash payments later corrected to card; negative for the reverse. */
   const rebookedMinor = moreMinor === 0 ? 0 - moreCashMinor : 0
   const corrections = movements.filter(
     movement => movement.corrects?.number === shift.number && movement.currency === currency,
   )
-  /** What corrections have put into the safe. */
+  /** The amount that corrections added to the safe. */
   const correctedMinor = sum(corrections.map(({ to, amountMinor }) => (to ? amountMinor : -amountMinor)))
   const countedMinor = section ? differenceMinor(shift, section) : 0
   return {

@@ -6,13 +6,13 @@ import { type SettlementLine, lineOf, type SettlementSales } from './settlement'
 
 type StatementReportName = keyof typeof statementReports
 
-/** Asks for all that a statement says about these events. It covers all days, whichever the filter names. */
+/** Builds the query for a full statement of these events. It covers all days, regardless of the date filter. */
 export const statementQuestion = (eventIds: readonly string[], currency: string): ReportQuestion => ({
   names: Object.keys(statementReports) as StatementReportName[],
   filter: { from: '1970-01-01', until: '1970-01-01', currency, eventIds: [...eventIds] },
 })
 
-/** Reads the answer to `statementQuestion`. */
+/** Parses the result of `statementQuestion`. */
 export function statementIn({ reports }: ReportPage): { now: SettlementLine[]; cardMinor: number; sales: SettlementSales } {
   const rowsOf = (name: StatementReportName) => reports.find(report => report.name === name)?.rows ?? []
   const recordsOf = (name: StatementReportName) =>

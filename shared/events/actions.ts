@@ -15,7 +15,7 @@ export const eventActions = {
   /** `plan` is the key of the version that the event moved to. */
   'event-moved': z.object({ operationId: text, plan: text, displaced: number, relabelled: number }),
   'event-all-moved': z.object({ moveId: text }),
-  /** Only in the trails of earlier releases. */
+  /** Found only in audit trails written by earlier releases. */
   'sales-window-set': z.object({ from: text.nullable(), until: text.nullable() }),
   'area-added': named.extend({ kind: text, areaId: text, sectionId: text, capacity: number }).partial(),
   'area-renamed': fromTo(text),

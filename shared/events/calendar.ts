@@ -2,7 +2,7 @@ import type { Event } from './event'
 import type { EventPlace } from './place'
 import { endMsOf } from './schedule'
 
-/** RFC 5545 allows 75 bytes a line. */
+/** RFC 5545 allows 75 bytes per line. */
 const lineBytes = 75
 
 export interface CalendarEntry {
@@ -13,8 +13,8 @@ export interface CalendarEntry {
 }
 
 /**
- * Events as an iCalendar file, of type `text/calendar`. Times are UTC, which every calendar shows in its reader's zone.
- * @param name for a feed only: some programs open a file that has a name as a new calendar
+ * Builds an iCalendar file (`text/calendar`). Times are in UTC, which calendars convert to the user's time zone.
+ * @param name for feeds only, because some programs open a named file as a new calendar
  */
 export function calendarOf(entries: readonly CalendarEntry[], now: string, name?: string): string {
   const lines = [
@@ -30,8 +30,8 @@ export function calendarOf(entries: readonly CalendarEntry[], now: string, name?
 }
 
 /**
- * An event has the same UID in the feed and in every mail, so a calendar replaces the entry that it has. A new start
- * and a cancellation raise SEQUENCE; after any other change, the later DTSTAMP wins.
+ * An event has the same UID in the feed and in every email, so calendars replace their existing entry. Rescheduling or
+ * cancelling increments SEQUENCE; for any other change, the later DTSTAMP wins.
  */
 function linesOf({ event, place, url }: CalendarEntry, now: string): string[] {
   const isCancelled = event.status === 'cancelled' || event.cancellation !== undefined
@@ -54,7 +54,7 @@ function linesOf({ event, place, url }: CalendarEntry, now: string): string[] {
 
 const time = (instant: string | number) => new Date(instant).toISOString().replace(/[-:]|\.\d+/g, '')
 
-/** What people wrote can neither end its line nor begin another value. */
+/** Escapes user text so that it cannot end the line or start another value. */
 const text = (written: string) =>
   written
     .replace(/[\\;,]/g, '\\$&')
@@ -63,7 +63,7 @@ const text = (written: string) =>
 
 const utf8Bytes = (codePoint: number) => [0, 0x80, 0x800, 0x10000].filter(from => codePoint >= from).length
 
-/** Breaks a long line between two characters. */
+/** Folds a long line without splitting a character. */
 function folded(line: string): string {
   let bytes = 0
   return line.replace(/./gsu, character => {

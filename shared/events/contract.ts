@@ -12,8 +12,8 @@ import { area, event, eventStatus, price, reasonForGuests, ticketType } from './
 import { makeEventsContract } from './make-events'
 
 /**
- * A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held −
- * blocked, less the seats that are taken out for a wheelchair place, and the places that no ticket sells.
+ * A row of the events list, with its availability. Counts are in slots: `left` = capacity − sold − reserved − held −
+ * blocked, less seats removed for a wheelchair space and places that no ticket type covers.
  */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
@@ -30,21 +30,21 @@ export const eventSummary = z.looseObject({
   postponedFrom: z.string().optional(),
   status: eventStatus,
   currency: z.string(),
-  /** Its lowest full price, whether or not a place is left at it. */
+  /** Its lowest full price, even if that price is sold out. */
   fromMinor: z.number().optional(),
   capacity: z.number(),
   left: z.number(),
-  /** Those are all wheelchair places and companions' seats, so that the venue is sold out for most guests. */
+  /** Only wheelchair spaces and companion seats are left, so the event is sold out for most customers. */
   isOnlyAccessLeft: z.boolean().optional(),
   sold: z.number(),
-  /** Absent if none is. */
+  /** Absent if nothing is reserved. */
   reserved: z.number().optional(),
   held: z.number(),
   blocked: z.number(),
 })
 export type EventSummary = z.infer<typeof eventSummary>
 
-/** What a poster says of an event. The schema drops every other field of a summary, such as how many places are sold. */
+/** An event's public details. The schema strips all other summary fields, such as the number sold. */
 const announcedEvent = z.object(
   eventSummary.pick({
     eventId: true,
@@ -67,14 +67,12 @@ const listFeedOf = <Row extends z.ZodType>(row: Row) =>
     z.looseObject({ changed: z.array(row), removed: z.array(z.string()) }),
   )
 
-/**
- * One area of a house: what it is, where its seats stand, and who has its slots (`states`: shared/selling/occupancy).
- */
+/** One area of an event's inventory: its details, seat positions and slot states (`states`: shared/selling/occupancy). */
 const inventoryArea = z.looseObject({
   area,
   /**
-   * The section as JSON text (shared/halls/venue), so that the page reads 50,000 seats only once, to lay them out. As
-   * objects, every layer on the way would traverse them, which takes half a second.
+   * The section as a JSON string (shared/halls/venue), so that the page processes 50,000 seats only once, for layout.
+   * Every intermediate layer would traverse an object, which takes half a second.
    */
   sectionJson: z.string().optional(),
   states: z.string(),
@@ -102,8 +100,8 @@ export const inventory = z.looseObject({
 export type Inventory = z.infer<typeof inventory>
 
 /**
- * The changes of one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
- * of a hold, or the reason of a block.
+ * The changes in one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
+ * for a hold, or the reason for a block.
  */
 export const inventoryChange = z.looseObject({
   event: event.optional(),
@@ -118,7 +116,7 @@ export const inventoryChange = z.looseObject({
 export type InventoryChange = z.infer<typeof inventoryChange>
 
 const find = z.strictObject({
-  /** Words or beginnings of words. */
+  /** Whole words or prefixes. */
   text: z.string().max(200).default(''),
   type: z.string().max(60).optional(),
   location: z.string().max(120).optional(),
@@ -134,15 +132,15 @@ const cannotEdit = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 /** For edits that write all ticket types of an event, which also fail if there are too many types. */
 const cannotEditAll = { ...cannotEdit, ...refusing('LIMIT_EXCEEDED') }
 
-/** Events, their availability, and the edits a manager makes while selling goes on. */
+/** Events, their availability, and the edits that a manager can make while they are on sale. */
 export const eventsContract = {
   ...makeEventsContract,
 
-  /** Every event that has not ended, live. */
+  /** A live feed of all events that have not ended. */
   feed: reads('cashier').input(z.strictObject({ resume })).output(listFeedOf(eventSummary)),
   /** The same events without their sales, for the screens that need no sign-in. */
   programme: reads('anyone').input(z.strictObject({ resume })).output(listFeedOf(announcedEvent)),
-  /** One event's venue, live. */
+  /** A live feed of one event's inventory. */
   inventory: reads('cashier')
     .input(z.strictObject({ eventId: id, resume }))
     .output(feedOf(inventory, inventoryChange))
@@ -170,12 +168,12 @@ export const eventsContract = {
     )
     .output(ticketType)
     .errors(cannotEdit),
-  /** How many of a ticket type one order may have; `null` is any number. */
+  /** Sets the per-order limit for a ticket type. `null` means no limit. */
   setLimit: writes('manager')
     .input(z.strictObject({ eventId: id, type: id, perOrder: limit, seenPerOrder: limit }))
     .output(ticketType)
     .errors(cannotEdit),
-  /** Opens or closes the sale of a whole event. */
+  /** Opens or closes sales for a whole event. */
   setEventState: writes('manager')
     .input(z.strictObject({ eventId: id, state: z.enum(['on-sale', 'closed']) }))
     .output(event)
@@ -186,9 +184,9 @@ export const eventsContract = {
     .output(area)
     .errors({ ...cannotEditAll, ...refusing('CAPACITY_CLAIMED') }),
   /**
-   * Stops selling at once, and empties the baskets that have the event's tickets so that nobody pays for them. The
-   * orders are refunded afterwards; the event's `cancellation.done` is set when all are. Calling it again continues the
-   * refunds at this terminal.
+   * Stops sales immediately and empties any baskets holding the event's tickets, so that they cannot be paid for. Orders
+   * are refunded afterwards, and the event's `cancellation.done` is set once all are done. Calling it again resumes the
+   * refunds on this terminal.
    */
   cancel: writes('manager')
     .input(z.strictObject({ eventId: id, reason: reasonForGuests.optional() }))

@@ -1,53 +1,53 @@
-/* The dates of a production. Days (`2026-12-24`) and times (`19:30`) are as a clock in the venue shows them. */
+/* The dates of a production. Days (`2026-12-24`) and times (`19:30`) are in the venue's local time. */
 
-/** A day as people name it. Without a month, it is that day of every month. */
+/** A possibly partial date. Without a month, it means that day of every month. */
 export interface CalendarDay {
   day: number
   month?: number | undefined
   year?: number | undefined
-  /** The weekday that was typed with it, from 0 for Monday. */
+  /** The weekday typed with the date (Monday = 0). */
   weekday?: number | undefined
 }
 
-/** The days from one to another, inclusive. */
+/** An inclusive range of days. */
 export type DateSpan = Record<'from' | 'to', CalendarDay>
 
-/** A weekday in some weeks only: the nth or the last of each month, or every other one. */
+/** A weekday in certain weeks only: the nth or last of each month, or every other week. */
 export interface WeekdayRecurrence {
   weekday: number
   nth: number | 'last' | 'other'
 }
 
-/** Some days, and times on them. */
+/** A set of days with their times. */
 export type DateRule = (DateSpan | WeekdayRecurrence) & { times: string[] }
 
 export interface DatePattern {
   /** The times of each weekday, Monday first. */
   week: string[][]
-  /** Further performances. */
+  /** Additional performances. */
   also: DateRule[]
-  /** Performances that are left out. Without times, all of those days are. */
+  /** Excluded performances. Without times, the whole day is excluded. */
   not: DateRule[]
-  /** The pattern holds only from this day, and until that. */
+  /** The first and last day on which the pattern applies. */
   from?: CalendarDay
   until?: CalendarDay
 }
 
 const dayMs = 86_400_000
-/** How far a pattern is followed to find a number of dates. */
+/** How far ahead a pattern is expanded to find a given number of dates. */
 const daysAtMost = 10 * 366
 
-/** The number of a day's weekday, from 0 for Monday. */
+/** The day of the week (Monday = 0). */
 export const weekdayOf = (day: string): number => (new Date(day.slice(0, 10)).getUTCDay() + 6) % 7
 
-/** A local day, or day and time, so many days later. */
+/** Adds days to a local date or date-time. */
 export const daysAfter = (local: string, days: number): string =>
   new Date(Date.parse(local.slice(0, 10)) + days * dayMs).toISOString().slice(0, 10) + local.slice(10)
 
-/** A day without a year that lies so shortly before the first day is not taken for next year's. */
+/** A date without a year that falls up to this many days before the first day is not moved to the next year. */
 const lookBackDays = 60
 
-/** The day (`2026-12-24`) that a named day means in a run that begins on `first`. */
+/** Resolves a partial date to a full one (`2026-12-24`) for a run that begins on `first`. */
 export function dayNamed(named: CalendarDay, first: string): string {
   let day = named.year ? `${named.year}-01-01` : daysAfter(first, named.month ? -lookBackDays : 0)
   for (let n = 0; n < daysAtMost && !isInSpan({ from: named, to: named }, day); n++) day = daysAfter(day, 1)
@@ -60,7 +60,7 @@ export function beginningOf({ from }: DatePattern, first: string): string {
   return named > first ? named : first
 }
 
-/** The dates of a pattern (`2026-12-24T19:30`) in their order, from the day `first` on. */
+/** Yields a pattern's dates (`2026-12-24T19:30`) in order, starting on the day `first`. */
 export function* datesOf(pattern: DatePattern, first: string): Generator<string> {
   const { week, also, not, until } = pattern
   const beginning = beginningOf(pattern, first)
@@ -75,7 +75,7 @@ export function* datesOf(pattern: DatePattern, first: string): Generator<string>
   }
 }
 
-/** Whether a day is among the dated ones. Every other week counts from `beginning`. */
+/** Whether `dated` includes a day. Alternate weeks are counted from `beginning`. */
 export function covers(dated: DateRule, day: string, beginning: string): boolean {
   if ('from' in dated) return isInSpan(dated, day)
   if (weekdayOf(day) !== dated.weekday) return false
@@ -84,7 +84,7 @@ export function covers(dated: DateRule, day: string, beginning: string): boolean
   return Math.ceil(Number(day.slice(8)) / 7) === dated.nth
 }
 
-/** Compares only what both ends name. Without a year, a span may run over New Year. */
+/** Compares only the date parts that both ends specify. Without a year, a span may cross New Year. */
 function isInSpan({ from, to }: DateSpan, local: string): boolean {
   const [year = 0, month = 0, day = 0] = local.split('-').map(Number)
   const rank = (of: CalendarDay) =>
@@ -94,6 +94,6 @@ function isInSpan({ from, to }: DateSpan, local: string): boolean {
   return isWithin(rank({ year, month, day }), rank(from), rank(to))
 }
 
-/** Whether `n` is in a span that begins again at its lowest number where `to` is below `from`. */
+/** Whether `n` is in a range, which wraps around if `to` is less than `from`. */
 export const isWithin = (n: number, from: number, to: number): boolean =>
   from <= to ? from <= n && n <= to : from <= n || n <= to

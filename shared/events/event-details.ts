@@ -3,8 +3,8 @@ import { currency } from '../base/money'
 import { type Event, instant, type event as storedEvent } from './event'
 
 /**
- * All fields of an event's form; an unset field is an empty text or `null`. For `salesFrom` and `salesUntil`, `null`
- * means the default: at once, until half an hour after the event's start.
+ * All fields of the event form. An unset field is an empty string or `null`. For `salesFrom` and `salesUntil`, `null`
+ * means the default: on sale immediately, until half an hour after the start.
  */
 export const eventDetails = z
   .strictObject({
@@ -37,7 +37,7 @@ export const eventDetails = z
   )
 export type EventDetails = z.infer<typeof eventDetails>
 export type EventField = keyof EventDetails
-/** A field that the stored event lacks does not compile. */
+/** Fails to compile if a field is missing from the stored event. */
 export const eventFields = eventDetails.keyof().options satisfies (keyof typeof storedEvent.shape)[]
 
 /** The form's fields for this event. */
@@ -47,7 +47,7 @@ export function detailsOf(event: Event): EventDetails {
   return { name, presenter, type, location, description, start, end, doors, salesFrom, salesUntil, currency }
 }
 
-/** The event with the form's fields applied; its other fields stay. */
+/** The event with the form's fields applied. Other fields are unchanged. */
 export function withDetails(
   event: Pick<Event, 'eventId' | 'slug' | 'venueId' | 'status'> & Partial<Event>,
   details: EventDetails,
@@ -72,10 +72,7 @@ export function withDetails(
   }
 }
 
-/**
- * `Harbour Lights: Sola Vey` as `harbour-lights-sola-vey`: for addresses, and the beginning of ids. Letters of other
- * scripts fall away.
- */
+/** Turns `Harbour Lights: Sola Vey` into `harbour-lights-sola-vey`, for URLs and id prefixes. Non-Latin letters are dropped. */
 export function slugOf(name: string): string {
   return name
     .normalize('NFKD')
@@ -87,7 +84,7 @@ export function slugOf(name: string): string {
     .replace(/-+$/, '')
 }
 
-/** `ticket`, or `ticket-2`, `ticket-3`… where that is taken. */
+/** `ticket`, or `ticket-2`, `ticket-3`… if that is taken. */
 export function freeId(wanted: string, taken: readonly string[]): string {
   if (!taken.includes(wanted)) return wanted
   for (let n = 2; ; n++) if (!taken.includes(`${wanted}-${n}`)) return `${wanted}-${n}`

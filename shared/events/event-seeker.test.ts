@@ -19,7 +19,7 @@ it.each([
   ['macbeth 2022', []],
   ['96 tears tonight 2023', [3]],
   ['96 tears tonight 2022', []],
-])('finds by “%s”', (typed, found) => {
+])('searches for “%s”', (typed, found) => {
   const isFound = eventSeeker(typed, Date.parse('2027-01-03T10:00:00Z'), 'Europe/Lisbon')
   expect(events.flatMap((event, at) => (isFound(event) ? at : []))).toEqual(found)
 })

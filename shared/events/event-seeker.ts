@@ -2,7 +2,7 @@ import { daysNamed } from '../base/day-words'
 import { answersTo } from '../base/folded'
 import type { Event } from './event'
 
-/** Returns the test of a manager's search: by name, place and type, and by the days that `daysNamed` reads. */
+/** Returns the predicate for a manager's search, which matches name, location, type and the dates parsed by `daysNamed`. */
 export function eventSeeker(text: string, nowMs: number, timeZone: string) {
   const days = daysNamed(text, nowMs, timeZone)
   return (event: Pick<Event, 'name' | 'location' | 'type' | 'start' | 'end'>): boolean => {

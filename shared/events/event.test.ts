@@ -27,7 +27,7 @@ const type: TicketType = {
 }
 
 describe('a ticket type can be sold', () => {
-  it('until half an hour after the start, when nothing else is said', () => {
+  it('until half an hour after the start by default', () => {
     expect(whyNotOnSale(event, type, at('19:29:59'))).toBeUndefined()
     expect(whyNotOnSale(event, type, at('19:30:00'))).toBe('ended')
   })
@@ -40,7 +40,7 @@ describe('a ticket type can be sold', () => {
     ['while it is closed', event, { ...type, state: 'closed' as const }, 'closed'],
     ['while the event is a draft', { ...event, status: 'draft' as const }, type, 'closed'],
     ['once the event is cancelled', { ...event, status: 'cancelled' as const }, type, 'cancelled'],
-  ])('not %s', (_, of, with_, reason) => {
+  ])('but not %s', (_, of, with_, reason) => {
     expect(whyNotOnSale(of, with_, at('17:00:00'))).toBe(reason)
   })
 })
@@ -50,7 +50,7 @@ it('stays in the list for half a day after its start', () => {
   expect(isListed(event, Date.parse('2026-12-02T07:00:01Z'))).toBe(false)
 })
 
-it('lists and sells a festival on its second day, but no pass for its first', () => {
+it('lists and sells a festival on its second day, but not a pass for its first day', () => {
   const festival = { ...event, end: '2026-12-03T22:00:00Z' }
   const secondDay = Date.parse('2026-12-02T15:00:00Z')
   const passFor = (day: string) =>
@@ -67,7 +67,7 @@ it.each([
   expect([whyNot(Date.parse(midnight) - 1), whyNot(Date.parse(midnight))]).toEqual([undefined, 'ended'])
 })
 
-it('lists an event as closed once its sale has ended', () => {
+it('lists an event as closed once sales have ended', () => {
   const night = { start: '2026-12-01T03:30:00Z', status: 'on-sale' } as const
   const at = (time: string) => statusAt(night, Date.parse(`2026-12-01T${time}:00Z`))
   expect([at('03:35'), at('14:00')]).toEqual(['on-sale', 'closed'])

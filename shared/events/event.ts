@@ -9,12 +9,12 @@ export const instant = z.iso.datetime()
 export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'archived', 'other'])
 export type EventStatus = z.infer<typeof eventStatus>
 
-/** Why a performance is cancelled or postponed, in a manager's words for the guests' email. */
+/** The manager's reason for cancelling or postponing a performance, included in the email to customers. */
 export const reasonForGuests = z.string().trim().min(1).max(300)
 
 /**
- * The progress of an event's cancellation. Until `done`, `terminalId` refunds its orders; if that terminal is gone, any
- * other does. Each of these refunds carries `operationId`.
+ * The progress of an event's cancellation. `terminalId` refunds its orders until `done`; if that terminal goes offline,
+ * another takes over. Each refund carries `operationId`.
  */
 const cancellation = z.looseObject({
   operationId: id,
@@ -25,27 +25,27 @@ const cancellation = z.looseObject({
   reason: reasonForGuests.optional(),
 })
 
-/** Names one version of a hall's layout. */
+/** Identifies one version of a hall's layout. */
 export const planVersionId = z.looseObject({ hallId: id, layoutId: id, version: z.number().int().min(1) })
 export type PlanVersionId = z.infer<typeof planVersionId>
 
 /**
- * An event's last move to another plan. Until `done`, `terminalId` gives party after party
- * its new seats; if that terminal is gone, any other does.
+ * An event's last move to another plan. `terminalId` reseats one party at a time until `done`; if that terminal goes
+ * offline, another takes over.
  */
 const move = z.looseObject({
   operationId: id,
   terminalId: id,
   by: nameId,
   done: z.boolean(),
-  /** The areas in which tickets may still have the old plan's words. */
+  /** The areas where tickets may still have the old plan's labels. */
   relabelling: z.array(id),
   /** Whether this move or an earlier one changed anybody's ticket. */
   hasGuests: z.boolean(),
 })
 export type EventMove = z.infer<typeof move>
 
-/** Something tickets are sold for. Instants are UTC; the venue's zone turns them into the time on the ticket. */
+/** Something that tickets are sold for. Instants are in UTC, and are printed on tickets in the venue's time zone. */
 export const event = z.looseObject({
   eventId: id,
   name: z.string().min(1).max(160),
@@ -56,7 +56,7 @@ export const event = z.looseObject({
   type: z.string().min(1).max(60),
   start: instant,
   /**
-   * For an event that people can come to at any time, such as a festival or an exhibition. It is sold and listed until
+   * The end of an event that people can attend at any time, such as a festival or exhibition. It is sold and listed until
    * then.
    */
   end: instant.optional(),
@@ -69,7 +69,7 @@ export const event = z.looseObject({
   cancellation: cancellation.optional(),
   /** Its start before the last change, and how often the start has changed since the event was a draft. */
   rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),
-  /** Its last postponement. `by` has approved refunds for all who had bought for an earlier date. */
+  /** Its last postponement. `by` approved refunds for everyone who bought for an earlier date. */
   postponement: z
     .looseObject({ by: nameId, from: instant, to: instant, reason: reasonForGuests.optional() })
     .optional(),
@@ -78,17 +78,17 @@ export const event = z.looseObject({
   move: move.optional(),
   /** The performances of one production share this id. */
   productionId: id.optional(),
-  /** Guests may cancel their reservations themselves. */
+  /** Customers may cancel their own reservations. */
   visitorsCancel: z.boolean().optional(),
-  /** Never stored. As guests see the event, its prices include this fee. */
+  /** Never stored. The fee included in the prices shown to customers. */
   feeMinor: amountMinor.optional(),
   brought: brought.optional(),
-  /** For an event from TickETCD: its id, and its date as it was spelled there. */
+  /** For an event imported from TickETCD: its original id and date string. */
   imported: z.looseObject({ id: z.string(), date: z.string() }).optional(),
 })
 export type Event = z.infer<typeof event>
 
-/** A part of an event's venue. The area owns its slots: whatever is sold there claims one of them. */
+/** A part of an event's hall. The area owns its slots: every ticket sold there claims one. */
 export const area = z.discriminatedUnion('kind', [
   z.looseObject({
     kind: z.literal('seated'),
@@ -98,9 +98,9 @@ export const area = z.discriminatedUnion('kind', [
     venueId: id,
     sectionId: id,
     sectionVersion: z.number().int().min(1),
-    /** Every slot of the section is below it. */
+    /** Every slot number in the section is less than this. */
     capacity: z.number().int().min(0).max(1_000_000),
-    /** How many people the section seats, where that is not `capacity`: other versions may have some of its slots. */
+    /** The number of seats, if it differs from `capacity` because some slots belong to other versions of the plan. */
     places: z.number().int().min(0).optional(),
   }),
   z.looseObject({
@@ -115,23 +115,23 @@ export const area = z.discriminatedUnion('kind', [
 ])
 export type Area = z.infer<typeof area>
 
-/** Adult, child, comp…: which of a ticket type's prices is paid. `name` is what the cashier and the ticket say. */
+/** One of a ticket type's prices, such as adult, child or comp. `name` is shown to the cashier and printed on the ticket. */
 export const price = z.looseObject({
   priceType: id,
   name: z.string().min(1).max(40),
   priceMinor: amountMinor,
-  /** `priceMinor` is one sum for a party of so many people, such as a family. It is sold to whole parties only. */
+  /** `priceMinor` is the total for a party of this size, such as a family. Sold to complete parties only. */
   party: z.number().int().min(2).max(20).optional(),
-  /** The price is sold only in an order with at least so many tickets at this price type for the event. */
+  /** The price requires an order with at least this many tickets of this price type for the event. */
   fromCount: z.number().int().min(2).max(2_000).optional(),
 })
 export type Price = z.infer<typeof price>
 
-/** A price without its amount, as the venue's list of price types has it. */
+/** A price without its amount, as stored in the venue's list of price types. */
 export const priceKind = price.omit({ priceMinor: true })
 export type PriceKind = Pick<Price, 'priceType' | 'name' | 'party' | 'fromCount'>
 
-/** Tills of release 0.6.0 sell at most eight prices of a ticket type, and only prices for one ticket each. */
+/** Tills on release 0.6.0 support at most eight prices per ticket type, and only single-ticket prices. */
 export const needsNewerTills = (prices: readonly Pick<Price, 'party' | 'fromCount'>[]): boolean =>
   prices.length > 8 || prices.some(({ party, fromCount }) => party || fromCount)
 
@@ -139,8 +139,8 @@ export const needsNewerTills = (prices: readonly Pick<Price, 'party' | 'fromCoun
 export const pricesAtMost = 60
 
 /**
- * Something on sale for an event: a whole general-admission area, or the seats of the zones it names. `rank` orders it
- * on the screen. Every hold compares its revision, so no hold succeeds with data from before an edit.
+ * Something on sale for an event: a whole general-admission area, or the seats in the listed zones. `rank` sets the
+ * display order. Every hold checks this record's revision, so a hold based on stale data fails.
  */
 export const ticketType = z.looseObject({
   eventId: id,
@@ -154,7 +154,7 @@ export const ticketType = z.looseObject({
   ]),
   prices: z.array(price).min(1).max(pricesAtMost),
   limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
-  /** For a pass that is valid on some days of its event: the start of each such day on the venue's clock. */
+  /** For a pass valid on certain days of its event: the start of each of those days in the venue's time zone. */
   validOn: z.array(instant).optional(),
   state: z.enum(['on-sale', 'closed']),
   salesFrom: instant.optional(),
@@ -162,7 +162,7 @@ export const ticketType = z.looseObject({
 })
 export type TicketType = z.infer<typeof ticketType>
 
-/** How many ticket types an event may have: an edit of the event writes them all in one request of at most 1.5 MiB. */
+/** The maximum number of ticket types per event. Editing an event writes them all in one request, limited to 1.5 MiB. */
 export const ticketTypesAtMost = 500
 
 /** By default an event stops selling half an hour after its start. */
@@ -174,17 +174,17 @@ type EventSaleTimes = Pick<Event, 'start' | 'end' | 'salesUntil'>
 export const salesEndMs = ({ start, end, salesUntil = end }: EventSaleTimes): number =>
   salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
 
-/** An event's status as a list shows it: closed once its sale has ended. */
+/** An event's status for lists: closed once sales have ended. */
 export const statusAt = (event: EventSaleTimes & Pick<Event, 'status'>, nowMs: number): EventStatus =>
   event.status === 'on-sale' && nowMs > salesEndMs(event) ? 'closed' : event.status
 
-/** Whether an event's sale would close before it opens. */
+/** Whether an event's sales would close before they open. */
 export const isNeverSold = (event: EventSaleTimes & Pick<Event, 'salesFrom'>): boolean =>
   event.salesFrom !== undefined && Date.parse(event.salesFrom) >= salesEndMs(event)
 
 /**
- * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can.
- * @param timeZone the venue's, in which a pass's day may have 23 or 25 hours
+ * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined if it can.
+ * @param timeZone the venue's time zone, in which a pass's day may last 23 or 25 hours
  */
 export function whyNotOnSale(
   event: Event,
@@ -201,9 +201,7 @@ export function whyNotOnSale(
   return type.validOn?.length && type.validOn.every(isOver) ? 'ended' : undefined
 }
 
-/**
- * How long after its start, or its end, an event stays in the list, for late buyers and for questions at the window.
- */
+/** How long an event stays listed after its start or end, for latecomers and enquiries at the counter. */
 const listedAfterStartMs = 12 * 3_600_000
 
 /** Whether an event still belongs in the list at `nowMs` (epoch milliseconds). */
@@ -215,6 +213,6 @@ export function isListed(event: EventSaleTimes, nowMs: number): boolean {
 export const withdrawnOf = (area: Area): number =>
   area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
 
-/** How many places an area has: the number that was typed. */
+/** The number of places in an area, as entered by the user. */
 export const placeCount = (area: Area): number =>
   area.kind === 'seated' ? (area.places ?? area.capacity) : area.capacity - withdrawnOf(area)

@@ -3,7 +3,10 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { listChange, listEntry, listedNames, listNames } from './venue-lists'
 
-/** `events`: how many events that are not over use the entry. `address`: what guests are told of a location. */
+/**
+ * `events` is the number of current or upcoming events that use the entry. `address` is the location's address as shown
+ * to customers.
+ */
 const usedEntry = listEntry.extend({ events: z.number(), address: z.string().optional() }).loose()
 export type UsedEntry = z.infer<typeof usedEntry>
 
@@ -27,11 +30,11 @@ const edit = z
 
 /** The venue's price types, ticket types, event types and locations. */
 export const venueListsContract = {
-  /** Each list in its order. A list always has what the events use that are not over. */
+  /** Each list in display order. A list always includes the entries used by current and upcoming events. */
   lists: reads('manager').output(z.record(z.enum(listNames), z.array(usedEntry))),
   /**
-   * A new name reaches the events that are not over. An entry that one of them uses cannot be removed, and a price type
-   * that one of them uses keeps its `party` and `fromCount`.
+   * Renaming an entry updates current and upcoming events. While one of them uses an entry, it cannot be removed, and a
+   * price type's `party` and `fromCount` cannot change.
    */
   editList: writes('manager')
     .input(edit)

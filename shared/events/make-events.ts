@@ -35,9 +35,9 @@ const planChoice = planVersionId.extend({
   hallName: z.string(),
   layoutName: z.string(),
   isPublished: z.boolean(),
-  /** How many seats every performance holds back. */
+  /** The number of seats held back for every performance. */
   heldBack: z.number(),
-  /** How many people the hall may admit, and how many of them the plan seats. */
+  /** The hall's licensed capacity, and how many people the plan seats. */
   licence: z.looseObject({ capacity: z.number(), seats: z.number() }).optional(),
   sections: z.array(z.looseObject({ name: z.string(), seats: z.number() })),
   standing: z.array(z.looseObject({ areaId: z.string(), name: z.string(), capacity: z.number() })),
@@ -46,7 +46,7 @@ const planChoice = planVersionId.extend({
 })
 export type PlanChoice = z.infer<typeof planChoice>
 
-/** When and where an event takes place, and to which production it belongs. */
+/** When and where an event takes place, and which production it belongs to. */
 const scheduled = event
   .pick({
     eventId: true,
@@ -60,7 +60,7 @@ const scheduled = event
   .extend({ hallId: id.optional() })
 export type Scheduled = z.infer<typeof scheduled>
 
-/** The choices for a new event of this venue. */
+/** The options available for a new event. */
 const eventChoices = z.looseObject({
   /** Absent until the venue has a name and a time zone; no event can be created before that. */
   venueId: z.string().optional(),
@@ -68,15 +68,15 @@ const eventChoices = z.looseObject({
   types: z.array(z.string()),
   locations: z.array(z.string()),
   ticketTypes: z.array(z.string()).default([]),
-  /** In the order of the counter's keys. */
+  /** In the order of the counter's price keys. */
   priceTypes: z.array(priceKind),
-  /** The events that are neither over nor cancelled, drafts included, the next first. */
+  /** The events that are neither over nor cancelled, including drafts, soonest first. */
   schedule: z.array(scheduled).default([]),
-  /** Whether the venue's level allows a ninth price, a price for a party, and one from a number of tickets. */
+  /** Whether the data format version allows more than eight prices, party prices and minimum-quantity prices. */
   hasAllPrices: z.boolean().default(false),
-  /** The published version of each layout, and the retired versions that events are still on. */
+  /** The published version of each layout, plus retired versions still used by events. */
   plans: z.array(planChoice).default([]),
-  /** The sections that belong to no hall's plan. */
+  /** The sections that are not part of any hall's plan. */
   sections: z.array(
     z.looseObject({
       sectionId: z.string(),
@@ -91,17 +91,17 @@ export type EventChoices = z.infer<typeof eventChoices>
 const ofType = { eventId: id, type: id }
 const cannotMake = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 
-/** Creating an event and changing its parts. Creating something a second time returns the existing record. */
+/** Creating and editing events. Creation is idempotent: a repeated call returns the existing record. */
 export const makeEventsContract = {
   ...productionsContract,
   ...venueListsContract,
 
-  /** Events that the live list does not show: drafts, or those that are over, the latest first. */
+  /** Events that the live list omits: drafts or past events, latest first. */
   list: reads('manager')
     .input(
       z.strictObject({
         which: z.enum(['drafts', 'over']),
-        /** Only those that `eventSeeker` finds with this. */
+        /** A search query for `eventSeeker`. */
         text: z.string().max(200).optional(),
         offset: z.number().int().min(0).max(1_000_000).default(0),
         limit: z.number().int().min(1).max(100).default(50),

@@ -13,7 +13,7 @@ export const newStandingArea = z.strictObject({
   capacity: z.number().int().min(0).max(1_000_000),
 })
 
-/** A seated area is a section of the venue that belongs to no hall's plan. It has the section's id. */
+/** A seated area is a section that is not part of any hall's plan. It uses the section's id. */
 export const newArea = z.discriminatedUnion('kind', [
   newStandingArea,
   z.strictObject({ kind: z.literal('seated'), sectionId: id }),
@@ -56,16 +56,16 @@ export const ticketTypeWords = z.strictObject({
 })
 export type TicketTypeWords = z.infer<typeof ticketTypeWords>
 
-/** A whole event, still without its id. */
+/** A complete event, before it has an id. */
 export const newEvent = z.strictObject({
   slug: z.string().max(160),
   status: z.enum(['draft', 'on-sale']),
   details: eventDetails,
   /** A published version. The event gets all its sections and standing areas, and blocks its held-back seats. */
   plan: z.strictObject(planVersionId.shape).optional(),
-  /** With a plan: further standing areas, and those of the plan that get another name or size. */
+  /** With a plan: additional standing areas, and any of the plan's that are renamed or resized. */
   areas: z.array(newArea).max(areasAtMost),
   ticketTypes: z.array(newTicketType).max(ticketTypesAtMost),
-  /** An event whose blocks the new one gets too. */
+  /** An event to copy the blocks from. */
   blocksOf: id.optional(),
 })

@@ -19,7 +19,7 @@ const offered = (...prices: Price[]) => ({
   organisers: pricesForPromoters({ prices }),
 })
 
-it('offers nobody a comp, only programs a carer’s ticket, and no promoter a family’s price', () => {
+it('never offers comps, offers carer tickets only to integrations, and offers no family price to promoters', () => {
   expect(offered(adult, family, carer, comp)).toEqual({
     programs: [adult, family, carer],
     guests: [adult, family],
@@ -27,7 +27,7 @@ it('offers nobody a comp, only programs a carer’s ticket, and no promoter a fa
   })
 })
 
-it('offers a free event to programs and guests', () => {
+it('offers a free event to integrations and customers', () => {
   expect(offered(carer, comp)).toEqual({ programs: [carer, comp], guests: [carer, comp], organisers: [] })
 })
 
@@ -36,7 +36,7 @@ const student = { priceType: 'student', name: 'Student', priceMinor: 12_00 }
 const patron = { priceType: 'patron', name: 'Patron', priceMinor: 90_00 }
 const group = { priceType: 'group', name: 'Group', priceMinor: 15_00, fromCount: 10 }
 
-it('asks a proof for each single price below the full one, wherever a child’s or a carer’s stands', () => {
+it('requires proof for every single-ticket price below the full price, wherever the child or carer price is listed', () => {
   const prices = [carer, child, group, adult, student, patron, family]
   expect(prices.filter(price => needsProof(price, { prices }))).toEqual([carer, child, student])
 })

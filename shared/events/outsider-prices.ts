@@ -2,7 +2,7 @@ import { isComp } from '../users/approvals'
 import type { Price, TicketType } from './event'
 import { isForOne, isPaidByOne } from './price-terms'
 
-/* Which prices of a ticket type are offered to those who buy without a cashier. A comp never is: it needs a supervisor. */
+/* The prices offered to buyers who do not go through a cashier. Comps are never offered, because they need a supervisor. */
 
 type PricedTicketType = Pick<TicketType, 'prices'>
 
@@ -10,28 +10,28 @@ type PricedTicketType = Pick<TicketType, 'prices'>
 export const pricesForPrograms = ({ prices }: PricedTicketType, freeToAll: readonly string[]): Price[] =>
   prices.filter(({ priceType }) => !isComp({ priceType, prices }, freeToAll))
 
-/** Guests do not get what is free to everybody eligible, because only a cashier can look at the proof. */
+/** Customers are not offered prices that are free for eligible people, because only a cashier can check eligibility. */
 export const pricesForGuests = (type: PricedTicketType): Price[] => pricesForPrograms(type, [])
 
-/** A promoter sells nothing free, and no party's or group's price, which needs the counter's checks. */
+/** Promoters cannot sell free tickets, or party and group prices, which need the counter's checks. */
 export const pricesForPromoters = ({ prices }: PricedTicketType): Price[] => prices.filter(isPaidByOne)
 
 /** The reduced price types that every venue starts with. */
 const isReduction = ({ priceType }: Price) => priceType === 'child' || priceType === 'concession'
 
-/** What one person pays who shows no proof: the first such price of the ticket type. */
+/** The full price: the ticket type's first price for one person that needs no proof of eligibility. */
 const fullPriceOf = ({ prices }: PricedTicketType): Price | undefined =>
   prices.find(
     price => isForOne(price) && !isReduction(price) && !isComp({ priceType: price.priceType, prices }, []),
   )
 
-/** Whether a price is only for those who are eligible, such as a child or a carer. Any price below the full one is. */
+/** Whether a price requires proof of eligibility, as for a child or carer. Every price below the full price does. */
 export const needsProof = (price: Price, type: PricedTicketType): boolean =>
   isForOne(price) && (isReduction(price) || price.priceMinor < (fullPriceOf(type)?.priceMinor ?? Infinity))
 
 /**
- * The price "from": the lowest that anybody can have, alone and without a proof, before the fee. A free ticket type
- * beside paid ones is not for everybody, so it is 0 only for a free event.
+ * The "from" price: the lowest that anyone can pay for one ticket without proof of eligibility, before fees. A free
+ * ticket type alongside paid ones is not open to everyone, so this is 0 only for a free event.
  */
 export function lowestFullMinor(types: readonly PricedTicketType[]): number | undefined {
   const full = types.flatMap(type => fullPriceOf(type)?.priceMinor ?? [])

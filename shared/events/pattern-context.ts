@@ -2,11 +2,11 @@ import { isDoubtful } from '../base/clock-time'
 import type { DatePattern } from './date-pattern'
 import type { PatternProblem, PatternToken } from './pattern-words'
 
-/* Reads each word of a pattern beside its neighbours, since one word may limit or explain another. */
+/* Interprets each word of a pattern in context, since one word may restrict or clarify another. */
 
 type PatternBounds = Pick<DatePattern, 'from' | 'until'>
 
-/** The words with their final meanings, and the days that limit the whole pattern; or the first question. */
+/** Returns the resolved words and the dates that limit the whole pattern, or the first problem found. */
 export function inContext(typed: readonly PatternToken[]): { words: PatternToken[]; limits: PatternBounds } | PatternProblem {
   const unknown = typed.find(isOutOfPlace)
   if (unknown) return { problem: 'unknown', text: unknown.text }
@@ -16,10 +16,10 @@ export function inContext(typed: readonly PatternToken[]): { words: PatternToken
 
 const isDays = (word: PatternToken | undefined) => word?.is === 'weekdays' || word?.is === 'turns'
 const isDaily = (word: PatternToken | undefined) => word?.is === 'weekdays' && word.to - word.from === 6
-/** No `and` parts it from the word before. */
+/** Whether a word follows the previous one without an `and`. */
 const isClose = (word: PatternToken | undefined) => word !== undefined && !word.leads.includes('and')
 
-/** The numbers of `every 14 days` and of `Sat 12 19:30` are no hours. */
+/** The numbers in `every 14 days` and `Sat 12 19:30` are not hours. */
 function isOutOfPlace({ is, leads }: PatternToken, n: number, words: readonly PatternToken[]): boolean {
   if (is !== 'either') return is === 'unknown'
   const next = words[n + 1]
@@ -62,7 +62,7 @@ function merged(words: readonly PatternToken[]): PatternToken[] {
   })
 }
 
-/** The `pm` of `2.30 and 7.30pm` covers the times before it, as far as they stay in their order. So does an `am`. */
+/** The `pm` in `2.30 and 7.30pm` also applies to the preceding times, as long as they stay in order. The same goes for `am`. */
 function withHalves(words: readonly PatternToken[]): PatternToken[] {
   let later: string | undefined
   const settle = (word: PatternToken): PatternToken => {
@@ -79,7 +79,10 @@ function withHalves(words: readonly PatternToken[]): PatternToken[] {
   return words.toReversed().map(settle).reverse()
 }
 
-/** Takes out `from 12 Feb` and `until 3 Mar`. A span such as `from 12 to 14 Feb 19:30` that no weekday touches names dates, and stays. */
+/**
+ * Extracts `from 12 Feb` and `until 3 Mar`. A span with no adjacent weekday, such as `from 12 to 14 Feb 19:30`, lists
+ * dates and is kept.
+ */
 function withoutLimits(all: readonly PatternToken[]): ReturnType<typeof inContext> {
   const words: PatternToken[] = []
   const limits: PatternBounds = {}
@@ -118,11 +121,11 @@ function questionAt(word: PatternToken, n: number, words: readonly PatternToken[
   if (word.is === 'time' && word.orLater) {
     const { time, orLater } = word
     const followsPm = before?.is === 'time' && /p\.?m/i.test(before.text)
-    // A late show at `9.30` is as likely as one for schools.
+    // `9.30` is as likely to be a late show as a morning show for schools.
     if (followsPm || isDoubtful(word) || time.startsWith('09'))
       return { problem: 'half', text, time, orLater }
   }
-  // `every 2nd Friday` may be fortnightly.
+  // `every 2nd Friday` may mean fortnightly.
   if (
     word.is === 'turns' &&
     word.leads.includes('every') &&
@@ -131,7 +134,7 @@ function questionAt(word: PatternToken, n: number, words: readonly PatternToken[
     Number(word.turns[0]?.nth) > 1
   )
     return { problem: 'turn', text }
-  // In `1st Friday and Saturday`, the Saturday may be the first too.
+  // In `1st Friday and Saturday`, `1st` may apply to Saturday too.
   const isMixed =
     (word.is === 'turns' && next?.is === 'weekdays') ||
     (isClose(next) && ((isDays(word) && next?.is === 'day') || (word.is === 'day' && isDays(next))))

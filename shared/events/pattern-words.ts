@@ -1,23 +1,23 @@
 import { type ClockTime, clockTime, dayPart, noon } from '../base/clock-time'
 import type { CalendarDay, WeekdayRecurrence } from './date-pattern'
 
-/* Splits a typed pattern of dates into its words. It reads English and German, whatever the screen's language is. */
+/* Tokenises a typed date pattern. Accepts English and German, regardless of the display language. */
 
 type Meaning =
   | { is: 'weekdays'; from: number; to: number }
   | { is: 'turns'; turns: WeekdayRecurrence[]; isOfMonth: boolean }
   | { is: 'day'; day: CalendarDay }
   | ({ is: 'time' } & ClockTime)
-  /** `20` is a day or an hour, and `20.10` is a day or a time: the words around it decide. */
+  /** `20` may be a day or an hour, and `20.10` a date or a time, depending on the surrounding words. */
   | ({ is: 'either'; day: CalendarDay } & ClockTime)
   | { is: 'to' | 'not' | 'comma' | 'unknown' }
 
-/** A small word that changes the meaning of the next one. */
+/** A function word that modifies the next word. */
 type Lead = 'and' | 'from' | 'every'
 
 export type PatternToken = Meaning & { text: string; leads: Lead[] }
 
-/** Where a pattern cannot be read without asking. `text` quotes the words. */
+/** A part of a pattern that the user needs to clarify. `text` quotes the words. */
 export type PatternProblem =
   | { problem: 'unknown' | 'no-time' | 'mixed' | 'limit' | 'turn' | 'exception' | 'whole-day'; text: string }
   | { problem: 'half'; text: string; time: string; orLater: string }
@@ -50,14 +50,14 @@ const nths: [WeekdayRecurrence['nth'], string][] = [
 const nth = `(?:${nths.map(([, words]) => words).join('|')})`
 const ofMonth = whole('(?:of|in) (?:the|each|every) month|im monat|(?:des|jeden|jedes) monats')
 const clock = '(?<hour>\\d\\d?)(?:[:.](?<minute>\\d\\d))?'
-/** The German `am` stands apart, before a day. */
+/** The German `am` is a separate word that precedes a day. */
 const half =
   '\\s*(?<half>p\\.?m|a\\.m|(?<=\\d)am|am(?!\\s*(?:\\d|\\p{L}+(?:tag|woch|ende)))|uhr|h)(?![\\p{L}\\d])'
 
 type PatternMatchGroups = Record<string, string | undefined>
 const unknown: Meaning = { is: 'unknown' }
 
-/** Each form with its meaning. The first form that fits is taken; one without a meaning is skipped. */
+/** Each form with its meaning. The first match wins; a match without a meaning is skipped. */
 const meanings: [string, (((parts: PatternMatchGroups) => Meaning) | Lead)?][] = [
   ['(?<year>\\d{4})-(?<month>\\d\\d)-(?<day>\\d\\d)', asDay],
   [
@@ -66,7 +66,7 @@ const meanings: [string, (((parts: PatternMatchGroups) => Meaning) | Lead)?][] =
   ],
   [whole(noon), () => ({ is: 'time', time: '12:00' })],
   [`(?<part>${dayPart})\\s+(?:at |um )?${clock}(?:${half})?(?![\\d:])`, asTime],
-  // In `matinees Thu and Sat 2.30pm`, the time says it all.
+  // In `matinees Thu and Sat 2.30pm`, the time makes `matinees` redundant.
   [`${whole(dayPart)}(?=\\s+${weekday}\\D*\\d[\\d.:]*\\s*pm)`],
   [`${clock}(?:${half})?\\s+(?<part>${whole(dayPart)})`, asTime],
   [clock + half, asTime],
@@ -122,7 +122,7 @@ function asDay({ day, month, name, year }: PatternMatchGroups): Meaning {
     month: named || (month === undefined ? undefined : Number(month)),
     year: year === undefined ? undefined : (Number(year) % 100) + 2_000,
   }
-  // January of a leap year has room for every day that names no month or year.
+  // Default to January of a leap year, so that any day without a month or year is valid.
   const date = new Date(Date.UTC(read.year ?? 2_000, (read.month ?? 1) - 1, read.day))
   return date.getUTCDate() === read.day && date.getUTCMonth() + 1 === (read.month ?? 1)
     ? { is: 'day', day: read }

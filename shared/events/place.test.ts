@@ -13,11 +13,11 @@ it.each([
   ['The Mill', 'The Mill, 1 Quay, Cork'],
   ['St Anne’s', 'St Anne’s, Church St, Cobh T23'],
   ['The Park', 'The Park'],
-])('sends a guest of %s to “%s”', (location, line) => {
+])('directs a customer of %s to “%s”', (location, line) => {
   expect(placeOf({ location }, known).line).toBe(line)
 })
 
-it('changes a location’s address, but not over another manager’s, nor by merging into it', () => {
+it('changes a location’s address, but not after a concurrent edit or by merging into it', () => {
   const edit = (seen: ListEntry, wanted: ListEntry) =>
     changedList([church, loft], { kind: 'edit', seen, wanted })
   const moved = { ...church, where: { ...church.where, street: 'Hill Rd' } }

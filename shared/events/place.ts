@@ -3,30 +3,30 @@ import type { Venue } from '../halls/venue'
 import type { Event } from './event'
 import { isSameName, type ListEntry, type PostalAddress } from './venue-lists'
 
-/** Where a guest has to go. */
+/** Where an event takes place, as shown to customers. */
 export interface EventPlace {
   /** The event's location, such as `Market Hall`. */
   name: string
-  /** The venue's name, if the place is in the venue. */
+  /** The venue's name, if the location is inside the venue. */
   houseName?: string
-  /** Absent where it is not known. */
+  /** Absent if unknown. */
   address?: PostalAddress
-  /** Street and town in one line; empty where they are not known. */
+  /** Street and town on one line; empty if unknown. */
   addressLine: string
-  /** All that is known, in one line: `Market Hall, The Weighhouse, 1 Weighhouse Quay, Cork`. */
+  /** All known parts on one line: `Market Hall, The Weighhouse, 1 Weighhouse Quay, Cork`. */
   line: string
 }
 
 interface KnownPlaces {
   venue: Pick<Venue, 'name' | 'address' | 'postalCode' | 'city' | 'timeZone'> | undefined
   hallNames: readonly string[]
-  /** The entries of the venue's list of locations that say where they are. */
+  /** The entries in the venue's location list that specify where they are. */
   locations: readonly ListEntry[]
 }
 
 /**
- * The list of locations decides where a place is. Where it is silent, the venue's halls are in the venue, and any other
- * place has no address: the venue's street could send a guest to the wrong end of town.
+ * The location list takes precedence. Otherwise, the venue's halls get its address and other locations get none, because
+ * the venue's address could send a customer to the wrong end of town.
  */
 export function placeOf(
   { location: name, plan }: Pick<Event, 'location' | 'plan'>,

@@ -21,7 +21,7 @@ const tickets = (
 const family = { priceMinor: 50_02, party: 4 }
 const group = { priceMinor: 9_00, fromCount: 10 }
 
-it('spreads a sum so that every whole party adds up to it, whichever tickets were taken out before', () => {
+it('splits a party price so that every complete party adds up to it, even after tickets are removed', () => {
   const sizes = fc.record({ priceMinor: fc.nat(100_000), party: fc.integer({ min: 2, max: 20 }) })
   fc.assert(
     fc.property(sizes, fc.nat(19), (price, from) => {
@@ -32,7 +32,7 @@ it('spreads a sum so that every whole party adds up to it, whichever tickets wer
   )
 })
 
-it('keeps an overridden price, and a party that was held at another sum', () => {
+it('keeps an overridden price, and a party held at a different total', () => {
   const repriced = { listedMinor: 0, reason: 'Friend', approvedBy: 'ines' }
   const [first, ...others] = tickets(4, family)
   const lines = [...(first ? [{ ...first, priceMinor: 0, repriced }] : []), ...others]
@@ -41,26 +41,26 @@ it('keeps an overridden price, and a party that was held at another sum', () => 
   expect(shared[0]).toMatchObject({ repriced: { listedMinor: 12_51 } })
 })
 
-it('wants each party whole in one zone', () => {
+it('requires each party to be complete within one zone', () => {
   expect(unmetPrice(tickets(8, family))).toBeUndefined()
   expect(unmetPrice(tickets(7, family))).toEqual({ name: 'Family', rule: 'party', needs: 4, has: 7 })
   expect(unmetPrice([...tickets(2, family), ...tickets(2, family, 'balcony')])).toMatchObject({ has: 2 })
 })
 
-it('counts the tickets of a group over all zones of one event', () => {
+it('counts a group’s tickets across all zones of one event', () => {
   expect(unmetPrice([...tickets(6, group), ...tickets(4, group, 'balcony')])).toBeUndefined()
   const twoDates = [...tickets(6, group), ...tickets(4, group, 'stalls', 'june')]
   expect(unmetPrice(twoDates)).toEqual({ name: 'Group', rule: 'from', needs: 10, has: 6 })
 })
 
-it('lets an exchange reseat what is left of a party or a group, but not add to it', () => {
+it('lets an exchange reseat the rest of a party or group, but not add to it', () => {
   expect(unmetPrice(tickets(3, family), tickets(3, family))).toBeUndefined()
   expect(unmetPrice(tickets(8, group), tickets(8, group, 'balcony'))).toBeUndefined()
   expect(unmetPrice(tickets(5, family), tickets(4, family))).toMatchObject({ rule: 'party', has: 5 })
   expect(unmetPrice(tickets(9, group), tickets(8, group))).toMatchObject({ rule: 'from', has: 9 })
 })
 
-it('keeps a guest’s ticket free at another seat, but not a dearer one, a further one or another night’s', () => {
+it('keeps a guest’s ticket free in another seat, but not for a dearer seat, an extra ticket or another night', () => {
   const repriced = { listedMinor: 15_00, reason: 'Guest list', approvedBy: 'aoife' }
   const given = tickets(1, { priceMinor: 0 }).map(line => ({ ...line, repriced }))
   const pricesFor = (...taken: Parameters<typeof tickets>) =>
@@ -70,7 +70,7 @@ it('keeps a guest’s ticket free at another seat, but not a dearer one, a furth
   expect(pricesFor(1, { priceMinor: 15_00 }, 'stalls', 'june')).toEqual([15_00])
 })
 
-it('leaves a ticket that came free from another system free at any place of its performance', () => {
+it('keeps an imported free ticket free in any seat of its performance', () => {
   const given = tickets(1, { priceMinor: 0 }).map(line => ({ ...line, oldPrice: 'Guest' }))
   const pricesFor = (...taken: Parameters<typeof tickets>) =>
     withSharesOf(given, tickets(...taken)).map(({ priceMinor }) => priceMinor)
@@ -78,7 +78,7 @@ it('leaves a ticket that came free from another system free at any place of its 
   expect(pricesFor(1, { priceMinor: 21_00 }, 'stalls', 'june')).toEqual([21_00])
 })
 
-it('gives each subscriber of a couple the new ticket at their own price', () => {
+it('prices each new ticket of a subscribing couple at that subscriber’s own price', () => {
   const ticket = (priceType: string, priceMinor: number) => ({
     eventId: 'may',
     ticketType: 'a',

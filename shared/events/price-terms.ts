@@ -31,29 +31,29 @@ export const termsOf = ({
   ...(fromCount && { fromCount }),
 })
 
-/** The same place at another listed price. Its old terms, discount and override go. */
+/** The same place at another list price. Clears the old terms, discount and override. */
 export function atPrice(line: TicketLine, price: Price): TicketLine {
   const { party, partyMinor, fromCount, season, repriced, offMinor, isComp, ...place } = line
   const { priceType, name: priceName, priceMinor } = price
   return { ...place, priceType, priceName, priceMinor, ...termsOf(price) }
 }
 
-/** Whether one person alone can buy a ticket at this price. */
+/** Whether this price can be bought as a single ticket. */
 export const isForOne = ({ party, fromCount }: Price): boolean => !party && !fromCount
 
-/** Whether one person alone can buy a ticket at this price, and pays for it. */
+/** Whether this price can be bought as a single ticket and is not free. */
 export const isPaidByOne = (price: Price): boolean => price.priceMinor > 0 && isForOne(price)
 
-/** Tickets with the same name form parties, in their order. */
+/** Tickets with the same key are grouped into parties, in order. */
 const partyName = (ticket: PricedTicket) =>
   [ticket.eventId, ticket.ticketType, ticket.priceType, ticket.party, ticket.partyMinor].join(' ')
 
-/** Tickets with the same name count together towards `fromCount`, whatever their zones. */
+/** Tickets with the same key count together towards `fromCount`, regardless of zone. */
 const countName = ({ eventId, priceType }: PricedTicket) => `${eventId} ${priceType}`
 
 /**
- * Gives each ticket of a party its share of the sum, so that a whole party adds up to it exactly. The first tickets
- * bear what does not divide. A ticket whose price was overridden keeps that price.
+ * Gives each ticket in a party its share of the total, so that a complete party adds up exactly. Any remainder goes to
+ * the first tickets. Overridden prices are kept.
  */
 export function withPartyShares<Line extends PricedTicket>(lines: readonly Line[]): Line[] {
   const counts = new Map<string, number>()
@@ -70,9 +70,9 @@ export function withPartyShares<Line extends PricedTicket>(lines: readonly Line[
 }
 
 /**
- * In an exchange, a member of a party who only changes seats keeps their share of the sum. A ticket that was given
- * away stays free in its performance, unless the new place is dearer. A date of a season ticket keeps its saving:
- * its share moves by the difference of the two single prices.
+ * In an exchange, a party member who only changes seats keeps their share of the total. A free ticket stays free within
+ * its performance, unless the new place is dearer. A date in a season ticket keeps its saving: its share changes by the
+ * difference between the two single prices.
  */
 export function withSharesOf<Line extends PricedTicket>(
   given: readonly (PricedTicket & Partial<SeatLabel>)[],
@@ -91,7 +91,7 @@ export function withSharesOf<Line extends PricedTicket>(
       (old: PricedTicket) => !hasOwn(old),
       () => true,
     ]
-    // Each person keeps their own: first on the same date, and first by their price.
+    // Match each person to their own ticket, preferring the same date and then the same price type.
     const [fitting] = [(old: PricedTicket) => old.eventId === line.eventId, () => true].flatMap(isOnDate =>
       requests.flatMap(fits => left.filter(old => old.season && isOnDate(old) && fits(old))),
     )
@@ -102,7 +102,8 @@ export function withSharesOf<Line extends PricedTicket>(
       const priceMinor = Math.max(0, line.priceMinor - savingMinor)
       const unusedMinor = Math.max(0, savingMinor - line.priceMinor) || undefined
       const extraMinor = (season.extraMinor ?? 0) + priceMinor - shareMinor || undefined
-      // Another seat on the same date is the subscriber's choice. On another date, her own seat stays hers.
+      // Changing seats on the same date is the subscriber's choice. When they change dates, their own seat is kept for
+      // them.
       const insteadOf =
         subscribed.eventId === line.eventId
           ? undefined
@@ -127,7 +128,7 @@ export function withSharesOf<Line extends PricedTicket>(
   })
 }
 
-/** An imported ticket has no list price, so no place of its performance is known to be dearer. */
+/** An imported ticket has no list price, so no place in its performance can be treated as dearer. */
 const isOldCompFor = ({ eventId, priceMinor, oldPrice }: PricedTicket, line: PricedTicket): boolean =>
   oldPrice !== undefined && priceMinor === 0 && eventId === line.eventId
 
@@ -138,7 +139,7 @@ const isGiftFor = ({ eventId, priceMinor, party, repriced }: PricedTicket, line:
   line.priceMinor > 0 &&
   (repriced?.listedMinor ?? 0) >= line.priceMinor
 
-/** The tickets that share a party's or a package's sum with `line`, which is one of `lines`. Without either, only `line`. */
+/** The tickets that share a party or package total with `line`, which must be in `lines`. Otherwise just `line`. */
 export function partyOf<Line extends PricedTicket>(lines: readonly Line[], line: Line): Line[] {
   const { party } = line
   if (line.season) return seasonTicketOf(lines, line)
@@ -151,9 +152,9 @@ export function partyOf<Line extends PricedTicket>(lines: readonly Line[], line:
 export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
 
 /**
- * The first price whose terms the tickets of an order do not meet.
- * @param before for an exchange, the order's tickets until now. A price is checked only if it gains tickets, so that
- * one member of a family can change seats
+ * The first price whose terms the order's tickets do not meet.
+ * @param before the order's tickets before an exchange. A price is checked only if it gains tickets, so that one member
+ * of a family can change seats
  */
 export function unmetPrice(lines: readonly PricedTicket[], before: readonly PricedTicket[] = []): UnmetPrice | undefined {
   if (!lines.some(line => line.party || line.fromCount || line.season)) return undefined
@@ -181,7 +182,7 @@ export function requirePricesMet(lines: readonly PricedTicket[], before?: readon
   if (unmet) throw new Refusal('PRICE_NOT_MET', unmet)
 }
 
-/** How many tickets have each name. Leaves out the names of which `before` has as many. */
+/** Counts the tickets for each key, omitting keys for which `before` has as many. */
 function gainedCounts(lines: readonly PricedTicket[], before: readonly PricedTicket[], nameOf: (line: PricedTicket) => string) {
   const countsOf = (tickets: readonly PricedTicket[]) => {
     const counts = new Map<string, number>()
@@ -193,8 +194,8 @@ function gainedCounts(lines: readonly PricedTicket[], before: readonly PricedTic
 }
 
 /**
- * What these tickets would cost more at single prices, as far as they are too few for their party or their group.
- * @param singleMinor what one person alone pays for such a ticket; undefined if that is not sold
+ * The extra cost, at single prices, of tickets that are too few for their party or group price.
+ * @param singleMinor the single price for such a ticket; undefined if there is none
  */
 export function shortfallMinor(
   lines: readonly PricedTicket[],

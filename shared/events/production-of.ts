@@ -1,15 +1,16 @@
 import type { Event } from './event'
 
 /**
- * The id of a performance's production. An event that names none is a production of one date. Names decide nothing,
- * because a venue plays *Cinderella* more than once.
+ * The id of a performance's production. An event without one is its own single-date production. Names are ignored,
+ * because a venue may stage *Cinderella* more than once.
  */
 export const productionOf = ({ productionId, eventId }: Pick<Event, 'eventId' | 'productionId'>): string =>
   productionId ?? eventId
 
 /**
- * A production has the name that most of its dates have, so that a preview or a gala does not rename it. Of a tie, the later wins.
- * @param dates the earliest first
+ * A production takes the most common name among its dates, so that a preview or gala does not rename it. In a tie, the
+ * later name wins.
+ * @param dates earliest first
  */
 export function usualName(dates: readonly Pick<Event, 'name'>[]): string {
   const counts = new Map<string, number>()

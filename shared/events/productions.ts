@@ -13,7 +13,7 @@ const { name, presenter, type, description } = eventDetails.shape
 /** The texts that the performances of a production share. */
 export const productionWords = z.strictObject({ name, presenter, type, description })
 
-/** A price that is set, or removed where there is no `price`. */
+/** A price to set, or to remove if `price` is absent. */
 const priceChange = z.strictObject({ type: id, priceType: id, price: newPrice.optional() })
 export type PriceChange = z.infer<typeof priceChange>
 
@@ -33,9 +33,9 @@ const productionDate = event
   .extend({
     capacity: z.number(),
     sold: z.number(),
-    /** The free places that no ticket sells. */
+    /** Available places that no ticket type covers. */
     unpriced: z.number().optional(),
-    /** It is neither over nor cancelled, so a change of the production reaches it. */
+    /** The date is neither over nor cancelled, so changes to the production apply to it. */
     isOpen: z.boolean(),
   })
 export type ProductionDate = z.infer<typeof productionDate>
@@ -50,23 +50,23 @@ export type PriceList = z.infer<typeof priceList>
 
 const production = z.looseObject({
   productionId: id,
-  /** That of its next performance, or else of its last. */
+  /** The name of its next performance, falling back to its last. */
   name: z.string(),
-  /** All of them, the earliest first. */
+  /** All dates, earliest first. */
   dates: z.array(productionDate),
-  /** Of the open dates, or of all when none is open. The most used comes first. */
+  /** The price lists of the open dates, or of all dates if none is open. Most used first. */
   priceLists: z.array(priceList),
-  /** The single events of the same name. */
+  /** Standalone events with the same name. */
   namesakes: z.array(event.pick({ eventId: true, start: true, location: true })),
 })
 export type Production = z.infer<typeof production>
 
-/** The times that a run shares. One that is absent stays as it is, and `null` is the default of `eventDetails`. */
+/** The times shared by a run. An absent field is left unchanged, and `null` means the `eventDetails` default. */
 const runTimes = z
   .strictObject({
     salesFrom: instant.nullable(),
     doorsMinutesBefore: z.number().int().min(0).max(doorsMinutesAtMost).nullable(),
-    /** Below zero, the sale closes after the start. */
+    /** If negative, sales close after the start. */
     closesMinutesBefore: z.number().int().min(-closesMinutesAtMost).max(closesMinutesAtMost).nullable(),
   })
   .partial()
@@ -77,8 +77,8 @@ const eventIds = z.array(id).max(10 * performancesAtMost)
 const cannotEdit = refusing('NOT_FOUND', 'EDITED_MEANWHILE', 'LIMIT_EXCEEDED')
 
 /**
- * A production is the events that share a `productionOf`. Each performance is changed in transactions of its own. After
- * a failure, the same call does the rest and repeats nothing.
+ * A production is the set of events with the same `productionOf`. Each performance is updated in its own transactions.
+ * After a failure, retrying the call finishes the rest without repeating anything.
  */
 export const productionsContract = {
   production: reads('manager')
@@ -86,29 +86,29 @@ export const productionsContract = {
     .output(production)
     .errors(refusing('NOT_FOUND')),
   /**
-   * Gives these times to all performances that are neither over nor cancelled. `skipped` has the starts of those whose
-   * sale would close before it opens: they keep their times.
+   * Applies these times to all performances that are neither over nor cancelled. Performances whose sales would close
+   * before they open are left unchanged, and their start times are returned in `skipped`.
    */
   timeProduction: writes('manager')
     .input(z.strictObject({ productionId, times: runTimes }))
     .output(z.looseObject({ skipped: z.array(instant) }))
     .errors(cannotEdit),
-  /** Creates a performance, unless the production has one with this start. Answers with that one then. */
+  /** Creates a performance, or returns the production's existing one with the same start. */
   addPerformance: writes('manager')
     .input(newEvent.extend({ productionId }))
     .output(event)
     .errors({ ...cannotEdit, ...refusing('IN_THE_PAST') }),
-  /** Makes these events performances of the production, unless they share one with other dates already. */
+  /** Adds these events to the production, unless they already belong to one with other dates. */
   joinProduction: writes('manager')
     .input(z.strictObject({ productionId, eventIds }))
     .output(z.looseObject({}))
     .errors(cannotEdit),
-  /** Makes these performances of the production single events. */
+  /** Turns these performances of the production into standalone events. */
   leaveProduction: writes('manager')
     .input(z.strictObject({ productionId, eventIds }))
     .output(z.looseObject({}))
     .errors(cannotEdit),
-  /** Gives these texts to all performances that have not begun, and to their ticket types. */
+  /** Applies these texts to all performances that have not begun, and to their ticket types. */
   editProduction: writes('manager')
     .input(
       z.strictObject({
@@ -120,8 +120,8 @@ export const productionsContract = {
     .output(z.looseObject({}))
     .errors(cannotEdit),
   /**
-   * Gives these prices and new ticket types to the chosen performances. Held, reserved and sold tickets keep their price.
-   * `skipped` names those that are over or cancelled, have another currency, or have other ticket types or zones.
+   * Applies these prices and new ticket types to the chosen performances. Held, reserved and sold tickets keep their
+   * price. `skipped` lists performances that are over or cancelled, or that differ in currency, ticket types or zones.
    */
   priceProduction: writes('manager')
     .input(

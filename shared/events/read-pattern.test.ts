@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { datesOf } from './date-pattern'
 import { readPattern } from './read-pattern'
 
-/** The dates from Monday 21 December 2026 on, as `21 19:30`. */
+/** The dates starting from Monday 21 December 2026, formatted as `21 19:30`. */
 function dates(typed: string, days = 7): string {
   const pattern = readPattern(typed)
   if ('problem' in pattern) return `${pattern.problem}: ${pattern.text}`
@@ -15,7 +15,7 @@ function dates(typed: string, days = 7): string {
   return found.join(', ')
 }
 
-describe('a typed pattern of dates', () => {
+describe('a typed date pattern', () => {
   it.each([
     'Tuesday to Friday 19:30, Saturday 14:30 and 19:30, Sunday 15:00, not on the 24th',
     'Dienstag bis Freitag 19:30, Samstag 14:30 und 19:30, Sonntag 15:00, nicht am 24.',
@@ -58,7 +58,7 @@ describe('a typed pattern of dates', () => {
     ['täglich vom 22. bis 23.12. 20 Uhr', '22 20:00, 23 20:00'],
     ['Fri 20:00, not the last Friday', '01 20:00'],
     ['', ''],
-  ])('makes the dates that “%s” names', (typed, expected) => {
+  ])('generates the dates for “%s”', (typed, expected) => {
     expect(dates(typed, 14)).toBe(expected)
   })
 
@@ -69,7 +69,7 @@ describe('a typed pattern of dates', () => {
     ['last Friday 8pm', '25 20:00, 29 20:00'],
     ['every other Friday 20:00', '25 20:00, 08 20:00, 22 20:00, 05 20:00'],
     ['alle 14 Tage freitags 20 Uhr ab 1.1.', '01 20:00, 15 20:00, 29 20:00, 12 20:00'],
-  ])('plays “%s” in some weeks only', (typed, expected) => {
+  ])('schedules “%s” in certain weeks only', (typed, expected) => {
     expect(dates(typed, 56)).toBe(expected)
   })
 
@@ -102,7 +102,7 @@ describe('a typed pattern of dates', () => {
     ['Sat 19:30, not', 'unknown: not'],
     ['Sat 19:30, Sunday', 'no-time: Sunday'],
     ['19:30, Saturday', 'no-time: Saturday'],
-  ])('names the word at which “%s” goes wrong', (typed, expected) => {
+  ])('reports the offending word in “%s”', (typed, expected) => {
     expect(dates(typed)).toBe(expected)
   })
 })

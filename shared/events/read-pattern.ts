@@ -2,14 +2,14 @@ import { type CalendarDay, type DatePattern, isWithin, type DateSpan, type Weekd
 import { inContext } from './pattern-context'
 import { type PatternProblem, type PatternToken, wordsOf } from './pattern-words'
 
-/** Some days with their times. `isNot`: they are left out. */
+/** A set of days with their times. `isNot` marks an exclusion. */
 interface Clause {
   isNot: boolean
   weekdays: number[]
   days: DateSpan[]
   turns: WeekdayRecurrence[]
   times: string[]
-  /** Of an exception: the clause that it follows without a comma. */
+  /** For an exception: the clause that it follows without a comma. */
   follows?: Clause | undefined
   /** Its first word. */
   text: string
@@ -18,8 +18,9 @@ interface Clause {
 const everyWeekday = [0, 1, 2, 3, 4, 5, 6]
 
 /**
- * Reads a pattern such as `Tuesday to Friday 19:30, Saturday 14:30 and 19:30, not on the 24th`. Days come before
- * their times, or always after them. A time without days is for every day. Every word counts: one that cannot is asked about.
+ * Parses a pattern such as `Tuesday to Friday 19:30, Saturday 14:30 and 19:30, not on the 24th`. Days must consistently
+ * come either before or after their times. A time without days applies to every day. No word is ignored: any that cannot
+ * be interpreted is reported as a problem.
  */
 export function readPattern(typed: string): DatePattern | PatternProblem {
   const read = inContext(wordsOf(typed))
@@ -29,7 +30,7 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
   const [wanted, unwanted] = [clauses.filter(one => !one.isNot), clauses.filter(one => one.isNot)]
   const timeless = wanted.find(({ times }) => times.length === 0)
   if (timeless) return { problem: 'no-time', text: timeless.text }
-  // In `Fri, 12 Feb 19:30` and in `12 Feb to 3 Mar, Fri 19:30`, one limits the other.
+  // In `Fri, 12 Feb 19:30` and `12 Feb to 3 Mar, Fri 19:30`, the weekday and the dates restrict each other.
   const mixed = wanted.find(
     ({ weekdays, turns, days }) => weekdays.length + turns.length > 0 && days.length > 0,
   )
@@ -48,7 +49,10 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
   return { week, also: wanted.flatMap(dated), not: unwanted.flatMap(dated), ...read.limits }
 }
 
-/** Turns `7.30pm Tue-Sat, 2.30pm Sat` round, if every time before the exceptions is directly followed by its days. */
+/**
+ * Reorders `7.30pm Tue-Sat, 2.30pm Sat` to put the days first, if every time before the exceptions is directly followed
+ * by its days.
+ */
 function daysFirst(words: readonly PatternToken[]): readonly PatternToken[] {
   const letters: Partial<Record<PatternToken['is'], string>> = { time: 't', comma: ',', not: '!' }
   const [shape = ''] = words
@@ -67,7 +71,7 @@ const hasDays = ({ weekdays, days, turns }: Clause) => weekdays.length + days.le
 
 const on = (weekday: number) => (clause: Clause) => clause.weekdays.includes(weekday) || !hasDays(clause)
 
-/** An exception for weekdays leaves only weekly times out. `except Thu 7pm` may instead mean another time on Thursdays. */
+/** A weekday exception can exclude only weekly times. `except Thu 7pm` may instead mean a different time on Thursdays. */
 function withoutEffect(exception: Clause, wanted: readonly Clause[]): PatternProblem | undefined {
   const weekdays = everyWeekday.filter(weekday => on(weekday)(exception))
   if (weekdays.length === 0) return undefined
@@ -78,7 +82,7 @@ function withoutEffect(exception: Clause, wanted: readonly Clause[]): PatternPro
   return text ? { problem: 'exception', text } : undefined
 }
 
-/** `Tue-Sat 7.30pm, Sat 2.30pm except 27 March` may leave out the matinee, or the whole day. */
+/** `Tue-Sat 7.30pm, Sat 2.30pm except 27 March` may exclude either the matinee or the whole day. */
 function mayMeanOneTime({ follows, times, days, ...exception }: Clause, wanted: readonly Clause[]): boolean {
   if (!follows || follows.isNot || times.length > 0) return false
   const touches = (weekday: number) => (clause: Clause) =>
@@ -119,7 +123,7 @@ function clausesOf(words: readonly PatternToken[]): Clause[] | PatternProblem {
   return bare ? { problem: 'unknown', text: bare.text } : clauses
 }
 
-/** In `daily except Monday 19:30`, the time belongs to `daily`, and the exception to that time only. */
+/** In `daily except Monday 19:30`, the time belongs to `daily`, and the exception applies only to that time. */
 function ownerOfTime(clauses: Clause[]): Clause | undefined {
   const [before, last] = [clauses.at(-2), clauses.at(-1)]
   if (!last?.isNot || !before || before.isNot || before.times.length > 0) return last
@@ -130,7 +134,7 @@ function ownerOfTime(clauses: Clause[]): Clause | undefined {
   return before
 }
 
-/** Days join a clause until it has a time. After `not`, a comma before days with a time begins a new one. */
+/** Days are added to a clause until it has a time. After `not`, a comma followed by days with a time starts a new clause. */
 function goesOn(clause: Clause, words: readonly PatternToken[], n: number): boolean {
   if (clause.times.length > 0 || words.slice(0, n).findLast(({ is }) => is !== 'comma')?.is === 'time')
     return false
@@ -139,7 +143,7 @@ function goesOn(clause: Clause, words: readonly PatternToken[], n: number): bool
   return !(clause.isNot && words[n - 1]?.is === 'comma' && isTimed)
 }
 
-/** `not on the 24th 19:30 and the 31st 19:30` leaves both out. */
+/** `not on the 24th 19:30 and the 31st 19:30` excludes both. */
 const staysNot = (last: Clause | undefined, words: readonly PatternToken[], n: number) =>
   last?.isNot === true && last.times.length > 0 && words[n - 1]?.is !== 'comma'
 
@@ -148,7 +152,7 @@ function addDays(clause: Clause, first: PatternToken, last: PatternToken): void 
     clause.weekdays.push(...everyWeekday.filter(weekday => isWithin(weekday, first.from, last.to)))
   if (first.is === 'turns') clause.turns.push(...first.turns)
   if (first.is !== 'day' || last.is !== 'day') return
-  // In `24, 25 and 31 Dec` and in `Dec 24 to 26`, one month stands for all.
+  // In `24, 25 and 31 Dec` and `Dec 24 to 26`, the month applies to every day.
   const to = inMonthOf(last.day, first.day)
   const earlier = clause.days.map(span => ({ from: inMonthOf(span.from, to), to: inMonthOf(span.to, to) }))
   const month = to.month ? to : (earlier.at(-1)?.to ?? to)

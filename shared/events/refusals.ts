@@ -1,16 +1,14 @@
 import { z } from 'zod'
 import { placeRef } from '../base/refusal-data'
 
-/** Changing what is on sale. */
+/** Refusals related to editing what is on sale. */
 export const eventRefusals = {
   /** These places are not blocked, or their block cannot be lifted on its own. */
   NOT_BLOCKED: {
     status: 409,
     data: z.looseObject({
       places: z.array(placeRef),
-      /**
-       * If a step in several parts stopped midway: the places already done, and those not reached and still blocked.
-       */
+      /** If a multi-part step stopped midway: the places already unblocked, and those still blocked. */
       done: z.array(placeRef).optional(),
       left: z.array(placeRef).optional(),
     }),
@@ -22,8 +20,8 @@ export const eventRefusals = {
     status: 409,
     data: z.looseObject({ name: z.string(), start: z.string().optional(), claimed: z.number() }),
   },
-  /** A cancelled or postponed event is not removed: its guests may be owed money, and the books name it. */
+  /** A cancelled or postponed event cannot be removed: its customers may be owed money, and the books refer to it. */
   EVENT_STAYS: { status: 409, data: z.looseObject({ name: z.string(), hadSales: z.boolean().optional() }) },
-  /** An area that a ticket type sells is not removed. */
+  /** An area cannot be removed while a ticket type sells it. */
   STILL_SOLD_BY: { status: 409, data: z.looseObject({ name: z.string(), ticketNames: z.array(z.string()) }) },
 } as const

@@ -1,4 +1,4 @@
-/** Ranges of how long before its performance a place was sold, the earliest first. `leastDays` are business days. */
+/** Ranges for how far in advance a place was sold, earliest first. `leastDays` is in business days. */
 export const saleRanges = [
   { key: 'earlier', leastDays: 91 },
   { key: 'from90Days', leastDays: 31 },

@@ -11,7 +11,7 @@ it.each([
   ['22:00', 'ended'],
 ])('at %s a sale is %s', (time, state) => expect(saleStateOf(sale, Date.parse(at(time)))).toBe(state))
 
-it('lets the date that sells, or opens first, stand for its run', () => {
+it('represents a run by the date that is on sale or opens first', () => {
   const nowMs = Date.parse(at('08:00'))
   const [sooner, open] = [
     { ...sale, salesFrom: at('09:00') },

@@ -3,14 +3,17 @@ import { type Event, type EventStatus, salesEndMs } from './event'
 export type EventSalePeriod = Pick<Event, 'status' | 'start' | 'end' | 'salesFrom' | 'salesUntil'>
 export type SaleState = EventStatus | 'not-yet' | 'ended'
 
-/** An event's status at `nowMs`. It is `on-sale` only between the opening and the close of its sale. */
+/** An event's status at `nowMs`. It is `on-sale` only during its sales window. */
 export function saleStateOf(event: EventSalePeriod, nowMs: number): SaleState {
   if (event.status !== 'on-sale') return event.status
   if (event.salesFrom && Date.parse(event.salesFrom) > nowMs) return 'not-yet'
   return salesEndMs(event) <= nowMs ? 'ended' : 'on-sale'
 }
 
-/** The date whose state stands for a run: one that is on sale, else the first to open, else one that is not cancelled. */
+/**
+ * The date whose state represents a run: one that is on sale, otherwise the first to open, otherwise one that is not
+ * cancelled.
+ */
 export function leadingSale(dates: readonly EventSalePeriod[], nowMs: number): EventSalePeriod | undefined {
   const those = (state: SaleState) => dates.filter(date => saleStateOf(date, nowMs) === state)
   const opening = those('not-yet').sort(

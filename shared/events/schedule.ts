@@ -1,9 +1,9 @@
 import { isSameName } from './venue-lists'
 
-/** How many dates one pattern may make. */
+/** The maximum number of dates that one pattern can generate. */
 export const performancesAtMost = 400
 
-/** A greater number is rather a time of day, such as 1900. */
+/** A larger number is probably a time of day, such as 1900. */
 export const doorsMinutesAtMost = 600
 export const closesMinutesAtMost = 366 * 24 * 60
 
@@ -11,11 +11,11 @@ export const closesMinutesAtMost = 366 * 24 * 60
 export const minutesBefore = (start: string, instant: string): number =>
   Math.round((Date.parse(start) - Date.parse(instant)) / 60_000)
 
-/** The instant so many minutes before `start`. */
+/** The instant `minutes` before `start`. */
 export const instantBefore = (start: string, minutes: number): string =>
   new Date(Date.parse(start) - minutes * 60_000).toISOString()
 
-/** Events have no duration. One without an end is taken to need its hall for so many hours. */
+/** Events have no duration. One without an end is assumed to occupy its hall for this many hours. */
 export const usualHours = 3
 
 /** When and where an event takes place. `start` and `end` are instants. */
@@ -28,11 +28,11 @@ export interface HallBooking {
 
 type EventLocation = Pick<HallBooking, 'location' | 'hallId'>
 
-/** An event without a plan is known by its location only. */
+/** An event without a plan is matched by its location only. */
 export const isSameHall = (a: EventLocation, b: EventLocation): boolean =>
   a.hallId && b.hallId ? a.hallId === b.hallId : isSameName(a.location, b.location)
 
-/** When an event is taken to end, in epoch milliseconds. */
+/** An event's actual or assumed end, in epoch milliseconds. */
 export const endMsOf = ({ start, end }: Pick<HallBooking, 'start' | 'end'>): number =>
   end ? Date.parse(end) : Date.parse(start) + usualHours * 3_600_000
 
@@ -40,7 +40,7 @@ function spanOf<T extends HallBooking>(booking: T) {
   return { booking, fromMs: Date.parse(booking.start), untilMs: endMsOf(booking) }
 }
 
-/** Each of `wanted` that needs its hall while one of `booked`, or an earlier one of `wanted`, does; with that one. */
+/** Pairs each booking in `wanted` with one that overlaps it in the same hall, from `booked` or earlier in `wanted`. */
 export function overlapsOf<T extends HallBooking>(
   wanted: readonly T[],
   booked: readonly T[],

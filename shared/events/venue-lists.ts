@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { Refusal } from '../contract/refusals'
 import { event, price, ticketType } from './event'
 
-/** The lists of a venue, each with the shape of its names. */
+/** A venue's lists, each with the schema for its names. */
 export const listedNames = {
   priceTypes: price.shape.name,
   ticketTypes: ticketType.shape.name,
@@ -19,10 +19,10 @@ export const postalAddress = z.object({
 })
 export type PostalAddress = z.infer<typeof postalAddress>
 
-/** A location is in the venue, or at an address of its own. */
+/** A location is either inside the venue or has its own address. */
 export const whereabouts = z.union([z.literal('house'), postalAddress])
 
-/** A price type has an id and its terms, and a location may say where it is. */
+/** A price type has an id and terms; a location may have an address. */
 export const listEntry = z.object({
   name: z.string(),
   priceType: price.shape.priceType.optional(),
@@ -32,12 +32,12 @@ export const listEntry = z.object({
 })
 export type ListEntry = z.infer<typeof listEntry>
 
-/** What identifies an entry in its list. */
+/** An entry's key within its list. */
 export const keyOfEntry = ({ priceType, name }: ListEntry): string => priceType ?? name
 
 const typedEntry = listEntry.extend({ name: z.string().trim() }).strict()
 
-/** One change to a list. It names only the entries that it is about, so two managers can edit one list at once. */
+/** One change to a list. It refers only to the affected entries, so two managers can edit a list concurrently. */
 export const listChange = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('add'), wanted: typedEntry }),
   z.strictObject({ kind: z.literal('edit'), seen: listEntry, wanted: typedEntry }),
@@ -49,7 +49,7 @@ export type ListChange = z.infer<typeof listChange>
 
 const plain = (name: string) => name.trim().normalize().toLowerCase()
 
-/** Whether a cashier could not tell two names apart. */
+/** Whether two names would look the same to a cashier. */
 export const isSameName = (a: string, b: string): boolean => plain(a) === plain(b)
 
 /** Whether two price types are for the same number of tickets. */
@@ -63,9 +63,9 @@ const isSame = (a: ListEntry, b: ListEntry) =>
   a.name === b.name && isSameRule(a, b) && whereText(a) === whereText(b)
 
 /**
- * The list after a change. Making a change twice is the same as making it once. A name that is changed to another one
- * of the list merges with it, and takes its address; price types never merge.
- * @throws Refusal `EDITED_MEANWHILE` if somebody else has changed the entry, or has taken the name
+ * Applies a change to a list. Idempotent. An entry renamed to an existing name merges with that entry and takes its
+ * address; price types never merge.
+ * @throws Refusal `EDITED_MEANWHILE` if someone else has changed the entry or taken the name
  */
 export function changedList(entries: readonly ListEntry[], change: ListChange): ListEntry[] {
   const at = (key: string | null) => entries.findIndex(entry => keyOfEntry(entry) === key)

@@ -2,13 +2,13 @@ import { dsvFormat } from 'd3-dsv'
 import { newSheet, type Sheet } from './sheet'
 import { UnreadableFile } from './unreadable'
 
-/** The comma comes last, because it also stands in decimals and titles. */
+/** The comma comes last, because it also appears in decimals and titles. */
 const separators = ['\t', ';', '|', ',']
 const sampleLength = 8_000
 
 /**
- * The cells of a CSV file or of text that was pasted from a spreadsheet.
- * @param isHeading recognises a line of headings, which is the surest sign of the separator
+ * Parses a CSV file or text pasted from a spreadsheet.
+ * @param isHeading recognises a header row, which is the most reliable clue to the separator
  */
 export function delimitedSheet(text: string, isHeading: (cells: string[]) => boolean): Sheet {
   const declared = /^"?sep=(.)"?[^\r\n]*/i.exec(text)
@@ -34,7 +34,7 @@ export function delimitedSheet(text: string, isHeading: (cells: string[]) => boo
 }
 
 function separatorOf(text: string, isHeading: (cells: string[]) => boolean): string {
-  // After a closing quote, the parser takes any sign for the separator.
+  // The parser accepts any character after a closing quote as the separator.
   const unquoted = text.slice(0, sampleLength).replace(/"[^"]*"/g, '')
   const tries = separators
     .filter(separator => unquoted.includes(separator))

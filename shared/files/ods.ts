@@ -20,7 +20,7 @@ export function odsSheets(content: XmlElement): Sheet[] {
 
 function sheetOf(table: XmlElement, lookOf: (style: string | undefined) => XmlAttributes): Sheet {
   const { sheet, add } = newSheet(table.attributes['table:name'])
-  // LibreOffice leaves out the style of a cell that has its column's.
+  // LibreOffice omits a cell's style if it matches the column's.
   const columns = repeated(elementsIn(table, 'table-column'))
   const styleAt = ({ attributes }: XmlElement, n: number) =>
     attributes['table:style-name'] ?? columns[n]?.attributes['table:default-cell-style-name']
@@ -65,7 +65,7 @@ function textIn(cell: XmlElement): string {
   const shown = childrenOf(cell, 'p').map(wordsIn).join('\n')
   if (date && /^[\p{L}\d]+\.?[ /.-]\d+$/u.test(shown)) return wholeMonth(date)
   if (date || value === undefined) return date ?? shown
-  // A number's format may show zeros or letters in front.
+  // A number format may add leading zeros or letters.
   if (/^(0[\d -]+|\p{L}[\p{L}\d/-]*\d)$/u.test(shown)) return shown
   return numberAsShown(value, { hasCents: /[.,]\d\d\D*$/.test(shown), sign: /[€£$]/.exec(shown)?.[0] })
 }

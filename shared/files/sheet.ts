@@ -1,12 +1,12 @@
 import { UnreadableFile } from './unreadable'
 
-/** A line of a table that is not blank. `number` counts from 1, as a spreadsheet shows it. */
+/** A non-blank row of a table. `number` starts at 1, as in a spreadsheet. */
 export interface SheetLine {
   number: number
   cells: string[]
-  /** The colour behind each cell, in a workbook. */
+  /** Each cell's background colour. Workbooks only. */
   fills?: (string | undefined)[]
-  /** Some of its text is struck through, in a workbook. */
+  /** Some of its text is struck through. Workbooks only. */
   isStruck?: boolean | undefined
 }
 
@@ -14,13 +14,13 @@ export interface Sheet {
   /** Empty for a text file. */
   name: string
   lines: SheetLine[]
-  /** A text ends without a line break, in a row with fewer cells than all before it. */
+  /** The text looks truncated: it ends without a line break, in a row shorter than all the others. */
   isCut?: boolean
 }
 
 /** Cells further right are not read. */
 export const columnsAtMost = 2_000
-/** Twice the seats of the largest plan. */
+/** Twice the number of seats in the largest plan. */
 const linesAtMost = 120_000
 const cellsAtMost = 25 * linesAtMost
 
@@ -53,19 +53,19 @@ export const tidied = (cell = ''): string =>
     .replace(/^\d(\.\d+)?E\+0\d$/, number => String(Number(number)))
     .normalize()
 
-/** A spreadsheet stores `Jun 2027` as that month's first day. People mean all of it, so this gives its last. */
+/** A spreadsheet stores `Jun 2027` as the first of the month. People mean the whole month, so this returns the last day. */
 export function wholeMonth(day: string): string {
   const [, year, month] = /^(\d{4})-(\d\d)-01$/.exec(day) ?? []
   return month ? new Date(Date.UTC(Number(year), Number(month), 0)).toISOString().slice(0, 10) : day
 }
 
-/** A workbook's number as people read it: with the sign of its currency, and a formula's fraction in cents. */
+/** Formats a workbook number as displayed: with its currency symbol, and with formula results rounded to cents. */
 export function numberAsShown(
   value: string,
   { hasCents = false, sign = '' }: { hasCents?: boolean | undefined; sign?: string | undefined },
 ): string {
   const number = Number(value)
-  // A spreadsheet keeps fifteen digits, so a longer code is spoiled.
+  // A spreadsheet keeps only fifteen digits, so a longer code is corrupted.
   if (Math.abs(number) >= 1e15) return number.toExponential().toUpperCase()
   const rounded = (times: number) => Number((number * times).toPrecision(15))
   return (

@@ -1,12 +1,12 @@
 import { UnreadableFile } from './unreadable'
 
-// Node and every browser have it, but `shared` is compiled without the types of either.
+// Available in Node and all browsers, but `shared` is compiled without the types for either.
 declare const TextDecoder: new (
   encoding: string,
   options?: { fatal: boolean },
 ) => { decode(bytes: Uint8Array, options?: { stream: boolean }): string }
 
-/** Decodes UTF-8, UTF-16 with or without a byte order mark, and Windows-1252. @throws UnreadableFile if it is no text */
+/** Decodes UTF-8, UTF-16 with or without a byte order mark, and Windows-1252. @throws UnreadableFile if the file is not text */
 export function textOf(bytes: Uint8Array): string {
   const text = decoded(bytes)
   if (text.slice(0, 4_000).split('\0').length > 2) throw new UnreadableFile('no-plan')

@@ -1,4 +1,4 @@
-/** The largest file that is read. A pretix plan of 60,000 seats has about 25 MB. */
+/** The maximum file size. A pretix plan with 60,000 seats is about 25 MB. */
 export const bytesAtMost = 40_000_000
 
 /** Why a whole file is refused. */
@@ -19,7 +19,7 @@ export type Unreadable =
 
 export class UnreadableFile extends Error {
   override readonly name = 'UnreadableFile'
-  /** @param figure the limit that the file exceeds, or the line at which it breaks */
+  /** @param figure the limit that was exceeded, or the line where the error is */
   constructor(
     readonly reason: Unreadable,
     readonly figure = 0,

@@ -9,7 +9,7 @@ import { xmlOf } from './xml'
 const wanted =
   /^(content\.xml|xl\/(workbook|styles|sharedStrings|_rels\/workbook|worksheets\/[^/]+)\.xml(\.rels)?)$/
 
-/** Deflate packs a thousandfold at most, so one such piece cannot unpack to much more than the limit. */
+/** Deflate compresses by at most 1,000 to 1, so one chunk cannot expand to much more than the limit. */
 const pieceBytes = 16_000
 
 /** The visible sheets of an `.xlsx` or `.ods` file. @throws UnreadableFile */
@@ -23,7 +23,7 @@ export function workbookSheets(bytes: Uint8Array): Sheet[] {
   return content ? odsSheets(content) : xlsxSheets(part)
 }
 
-/** Counts the bytes as they come, because an archive can lie about its sizes. */
+/** Counts the bytes while decompressing, because an archive can lie about its sizes. */
 function unzipped(bytes: Uint8Array): Map<string, Uint8Array> {
   const files = new Map<string, Uint8Array>()
   let unpacked = 0

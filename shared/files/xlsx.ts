@@ -6,14 +6,14 @@ interface CellStyle {
   fill: string | undefined
   isStruck: boolean
   shows: 'date' | 'month' | 'percent' | 'number'
-  /** A format such as `"LT-"0000` shows this in front of a whole number, and zeros up to so many digits. */
+  /** For a format such as `"LT-"0000`: the prefix of a whole number, and the number of digits to pad it to. */
   code: { start: string; digits: number } | undefined
   hasCents: boolean
-  /** The sign of a currency. */
+  /** The currency symbol. */
   sign: string | undefined
 }
 
-/** @param part gives the XML file at a path of the archive */
+/** @param part returns the XML file at a path in the archive */
 export function xlsxSheets(part: (path: string) => XmlElement | undefined): Sheet[] {
   const targets = new Map(
     childrenOf(part('xl/_rels/workbook.xml.rels')).map(({ attributes }) => [
@@ -64,7 +64,7 @@ function columnOf(address = ''): number | undefined {
     : undefined
 }
 
-/** Leaves out the reading aids of Japanese text. */
+/** Omits the phonetic guides (furigana) in Japanese text. */
 const stringOf = (item: XmlElement) =>
   childrenOf(item)
     .filter(child => tagOf(child) !== 'rPh')
@@ -80,7 +80,7 @@ function textIn(cell: XmlElement, strings: string[], style: CellStyle | undefine
   const { t: type = 'n' } = cell.attributes
   if (type === 's') return strings[Number(value)] ?? ''
   if (type !== 'n' || value === '') return value
-  // A spreadsheet turns `1-12` into a date. Its number must not pass for a seat's.
+  // A spreadsheet turns `1-12` into a date, whose serial number must not be mistaken for a seat number.
   if (style?.shows === 'date') return momentOf(Number(value)) ?? value
   if (style?.shows === 'month') return wholeMonth(momentOf(Number(value)) ?? value)
   if (style?.code && /^\d+$/.test(value)) return style.code.start + value.padStart(style.code.digits, '0')
@@ -89,7 +89,7 @@ function textIn(cell: XmlElement, strings: string[], style: CellStyle | undefine
     : numberAsShown(value, style ?? {})
 }
 
-/** A day, a time of day, or both. */
+/** A date, a time of day, or both. */
 function momentOf(days: number): string | undefined {
   const text: string | null = new Date(dayZero + Math.round(days * 86_400) * 1_000).toJSON()
   return days < 1 ? text?.slice(11, 16) : text?.slice(0, 16).replace('T00:00', '')

@@ -6,27 +6,27 @@ import { refusing } from '../contract/refusals'
 import { planVersionId } from '../events/event'
 import { hall, hallName, licensedCapacity, pieceLength, piecesAtMost, planVersion } from './halls'
 
-/** `performances`: how many performances that are still to come use this version. */
+/** `performances`: the number of upcoming performances that use this version. */
 const versionRow = planVersion
   .pick({ version: true, state: true, savedAt: true, savedBy: true, textId: true, places: true })
   .extend({ performances: z.number() })
 export type VersionRow = z.infer<typeof versionRow>
 
 const hallRow = hall.extend({
-  /** The newest version comes first. `behind`: the coming performances that should move to the published one. */
+  /** Newest version first. `behind`: the number of upcoming performances that should move to the published version. */
   layouts: z.array(hall.shape.layouts.element.extend({ versions: z.array(versionRow), behind: z.number() })),
-  /** Absent if nobody edits the hall, or the editor's till does not run. */
+  /** Absent if the hall is not being edited, or the editor's till is not running. */
   editor: hall.shape.editor.unwrap().extend({ name: z.string() }).optional(),
 })
 export type HallRow = z.infer<typeof hallRow>
 
-/** `looseSeats`: seats of sections that belong to no hall, because they are older than the editor. */
+/** `looseSeats`: seats in sections that predate the editor and so belong to no hall. */
 const hallList = z.looseObject({ halls: z.array(hallRow), looseSeats: z.number() })
 export type HallList = z.infer<typeof hallList>
 
 const ofHall = z.strictObject({ hallId: id })
 const ofLayout = ofHall.extend({ layoutId: id })
-/** A window draws its `editorId` once. */
+/** Each window generates its `editorId` once. */
 const byEditor = ofLayout.extend({ editorId: id })
 const details = { name: hallName, licensedCapacity: licensedCapacity.nullable() }
 const packed = z.looseObject({ pieces: z.array(z.string()) })
@@ -35,9 +35,9 @@ const none = z.looseObject({})
 const cannotEdit = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 const cannotSave = { ...cannotEdit, ...refusing('HALL_TAKEN') }
 
-/** Halls, their layouts, and the versions of each layout's plan. Plans travel packed (shared/halls/packed). */
+/** Halls, their layouts, and the versions of each layout's plan. Plans are sent in packed form (shared/halls/packed). */
 export const hallsContract = {
-  /** All halls, now and at each change. */
+  /** Streams the list of all halls. */
   list: reads('manager').output(eventIterator(hallList)),
   read: reads('manager').input(z.strictObject(planVersionId.shape)).output(packed).errors(cannotEdit),
   /** The newest plan of a layout, straight from the cluster. `textId` is absent if nothing was saved yet. */
@@ -45,7 +45,7 @@ export const hallsContract = {
     .input(ofLayout)
     .output(packed.extend({ textId: z.string().optional() }))
     .errors(cannotEdit),
-  /** The sections that belong to no hall, as a plan. A hall that begins with it can take over their performances. */
+  /** The sections that belong to no hall, as a plan. A hall created from this plan can take over their performances. */
   readLoose: reads('manager').output(packed),
 
   /** Creates a hall with its first layout. The page generates the ids. */
@@ -65,7 +65,7 @@ export const hallsContract = {
     .output(none)
     .errors(cannotEdit),
 
-  /** Makes this window the hall's editor. While another window edits the hall, that needs `takeOver`. */
+  /** Makes this window the hall's editor. Requires `takeOver` if another window is editing the hall. */
   open: writes('manager')
     .input(ofHall.extend({ editorId: id, takeOver: z.boolean() }))
     .output(none)
@@ -74,7 +74,7 @@ export const hallsContract = {
     .input(ofHall.extend({ editorId: id }))
     .output(none)
     .errors(cannotEdit),
-  /** Stores one piece of a packed plan. The piece counts only when `save` names its `textId`. */
+  /** Stores one piece of a packed plan. It takes effect only when `save` is called with its `textId`. */
   storePiece: writes('manager')
     .input(
       byEditor.extend({
@@ -95,7 +95,7 @@ export const hallsContract = {
     .output(z.looseObject({ version: z.number() }))
     .errors(cannotSave),
   discard: writes('manager').input(byEditor).output(none).errors(cannotSave),
-  /** Publishes the draft with this `textId`, and retires the layout's version before. No performance changes. */
+  /** Publishes the draft with this `textId` and retires the layout's previous version. Performances are not affected. */
   publish: writes('manager')
     .input(byEditor.extend({ textId: id }))
     .output(z.looseObject({ version: z.number() }))

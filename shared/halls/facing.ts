@@ -3,16 +3,16 @@ import type { Section, Stage } from './venue'
 
 /** Where a point lies as seen from one side of the stage, in seat widths. */
 export interface Facing {
-  /** How far the point is before that side; negative behind it. */
+  /** How far the point is in front of that side; negative if behind it. */
   depth(point: Point): number
   /** How far the point is to the left or the right of that side's middle. */
   aside(point: Point): number
 }
 
-/** Without a known stage, assume one that ends this far before the section's first row. */
+/** If the stage is unknown, assume that it ends this far in front of the section's first row. */
 const assumedStageGap = 3
 
-/** The four sides of the stage, the two broad ones first. Without a stage, one side above the section's middle. */
+/** The four sides of the stage, the two long ones first. Without a stage, a single side above the centre of the section. */
 export function sidesOf(section: Section, stage: Stage | undefined): [Facing, ...Facing[]] {
   if (!stage) {
     const seats = section.rows.flatMap(row => row.seats)
@@ -26,7 +26,7 @@ export function sidesOf(section: Section, stage: Stage | undefined): [Facing, ..
   return [side({ x: -y, y: x }), side({ x: y, y: -x }), side({ x, y }), side({ x: -x, y: -y })]
 }
 
-/** The side that a row faces. A row off a corner of the stage faces the side that it runs along; a table, the broad one. */
+/** The side that a row faces. A row beyond a corner of the stage faces the side parallel to it; a table faces the long side. */
 export function sideFaced(
   sides: readonly [Facing, ...Facing[]],
   seats: readonly Point[],
@@ -45,10 +45,10 @@ function sideOf(corners: readonly Point[], outwards: Point): Facing {
   return { depth: point => out(point) - edge, aside: point => across(point) - middle }
 }
 
-/** A stage counts as turned if a turned rectangle around it has at most this share of the upright one's area. */
+/** A stage counts as rotated if a rotated bounding box has at most this fraction of the axis-aligned box's area. */
 const turnedBelow = 0.8
 
-/** The direction in which a shape is longest, with length 1: along an axis of the plan, or along one of its edges. */
+/** The unit vector along which a shape is longest: either an axis of the plan or one of the shape's edges. */
 function lengthwise(corners: readonly Point[]): Point {
   const boxAlong = ({ x, y }: Point) => {
     const along = extent(corners.map(corner => corner.x * x + corner.y * y)).length

@@ -5,11 +5,11 @@ import { type HallPlan, type PlanSeat, type PlanSection, seatsIn } from './plan'
 
 const randomPart = () => newId().slice(-8)
 
-/** A new id for an area, a zone, a hall or a layout, which begins with its name so that keys stay readable. */
+/** A new id for an area, zone, hall or layout. It starts with the name so that keys stay readable. */
 export const newIdFor = (name: string): string =>
   `${slugOf(name).slice(0, 20).replace(/-+$/, '') || 'x'}-${randomPart().slice(-6)}`
 
-/** Returns a function that gives a new seat id at each call. The ids are short, because a plan has 60,000 of them. */
+/** Returns a generator of new seat ids. The ids are short, because a plan can have 60,000 of them. */
 export function newSeatIds(): () => string {
   const batch = randomPart()
   let count = 0
@@ -17,8 +17,8 @@ export function newSeatIds(): () => string {
 }
 
 /**
- * Gives a plan that was typed or read from a file the ids of the plan that it replaces. Zones and areas are matched by
- * name, and seats by section, row and label. Ids that both plans have already stay as they are.
+ * Carries ids over from the previous plan to a typed or imported replacement. Zones and areas are matched by name, and
+ * seats by section, row and label. Ids present in both plans are unchanged.
  */
 export function withIdsOf(before: HallPlan, plan: HallPlan): HallPlan {
   const zoneIds = matched(before.zones, plan.zones, zone => [zone.zoneId, folded(zone.name)])
@@ -50,7 +50,7 @@ export function withIdsOf(before: HallPlan, plan: HallPlan): HallPlan {
   }
 }
 
-/** Maps the id of each new thing to the id of the vanished old thing with the same name. */
+/** Maps the id of each new item to the id of the removed item with the same name. */
 function matched<T>(
   old: readonly T[],
   now: readonly T[],

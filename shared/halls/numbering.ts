@@ -1,8 +1,8 @@
 /** How the seats of a row are numbered, as the plan shows them from left to right. */
 export interface Numbering {
   /**
-   * `odd-left` and `odd-right` count outwards from the middle, with the even numbers on the other side. `hundreds`
-   * gives the middle block 101, 102…, the left one odd numbers and the right one even numbers.
+   * `odd-left` and `odd-right` count outwards from the centre, with even numbers on the other side. `hundreds` numbers
+   * the centre block 101, 102…, with odd numbers in the left block and even numbers in the right.
    */
   scheme: 'consecutive' | 'odd' | 'even' | 'odd-left' | 'odd-right' | 'hundreds'
   /** The lowest number; by default 1. */
@@ -13,7 +13,7 @@ export interface Numbering {
 
 /**
  * The labels of a row's seats, from left to right.
- * @param blocks how many seats stand between the row's aisles; one number for a row without an aisle
+ * @param blocks the number of seats in each block between aisles; a single number if the row has no aisle
  */
 export function seatLabels(blocks: readonly number[], numbering: Numbering): string[] {
   const { scheme, first = 1, isFromRight = false } = numbering
@@ -42,13 +42,13 @@ export function seatLabels(blocks: readonly number[], numbering: Numbering): str
 }
 
 export interface Lettering {
-  /** Labels to leave out, such as `I` and `O`. A letter is left out of longer labels too. */
+  /** Labels to skip, such as `I` and `O`. Longer labels containing a skipped letter are skipped too. */
   without?: readonly string[] | undefined
   /** After Z come AA, BB, CC instead of AA, AB, AC. */
   isDoubling?: boolean | undefined
 }
 
-/** `count` row labels from `first` on: `A`, `B`… or `1`, `2`… or `R01`, `R02`… */
+/** `count` row labels starting at `first`: `A`, `B`… or `1`, `2`… or `R01`, `R02`… */
 export function rowLabels(
   first: string,
   count: number,
@@ -58,7 +58,7 @@ export function rowLabels(
   const isSkipped = (label: string) =>
     skipped.some(one => (/^[A-Z]$/.test(one) && !/\d/.test(label) ? label.includes(one) : label === one))
   const labels: string[] = []
-  // The bound ends the loop when every label is left out.
+  // The bound ends the loop if every label is skipped.
   for (let label = first, n = 0; labels.length < count && n < count * 30; n++) {
     if (!isSkipped(label.toUpperCase())) labels.push(label)
     label = labelAfter(label, isDoubling)

@@ -2,11 +2,11 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import { pieceLength } from './halls'
 import type { HallPlan } from './plan'
 
-// Node and every browser have these, but `shared` is compiled without the types of either.
+// Available in Node and all browsers, but `shared` is compiled without the types for either.
 declare function btoa(bytes: string): string
 declare function atob(text: string): string
 
-/** Compresses a plan into pieces of text. Each piece fits into one message of a page and one value of etcd. */
+/** Compresses a plan into pieces of text. Each piece fits in one message from the page and in one etcd value. */
 export function packPlan(plan: HallPlan): string[] {
   const text = btoa(strFromU8(deflateSync(strToU8(JSON.stringify(plan)), { level: 1 }), true))
   const count = Math.ceil(text.length / pieceLength)

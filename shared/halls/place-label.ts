@@ -1,10 +1,13 @@
-/** Every seat is stored in a row. This is the row of seats that have none, as in a box; screens and papers leave it out. */
+/**
+ * Every seat is stored in a row. This placeholder is for seats without one, as in a box; screens and printed documents
+ * omit it.
+ */
 export const noRow = '–'
 
-/** `Stalls: 300 seats` is no box. */
+/** `Stalls: 300 seats` is not a box. */
 export const boxSeatsAtMost = 40
 
-/** A seat's label as orders store it. It is always English; screens and papers take it apart and translate it. */
+/** A seat's label as stored in orders. It is always in English; screens and printed documents parse and translate it. */
 export const seatLabel = (row: string, seat: string): string => `Row ${row}, seat ${seat}`
 
 /** Row and seat of a stored label; undefined for a standing place. */
@@ -13,5 +16,5 @@ export function seatOf(placeLabel: string): { row: string; seat: string } | unde
   return row !== undefined && seat !== undefined ? { row, seat } : undefined
 }
 
-/** Sorts places' labels, so that seat 9 comes before seat 10. */
+/** Sorts place labels so that seat 9 comes before seat 10. */
 export const byLabel = new Intl.Collator('en', { numeric: true }).compare

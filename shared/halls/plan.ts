@@ -5,27 +5,27 @@ import { coordinate } from './coordinate'
 import { seatKind } from './seat-kind'
 import { fixture, outline, seatMarks, zone } from './venue'
 
-/** The most seats of one plan. */
+/** The maximum number of seats in a plan. */
 export const seatsAtMost = 60_000
-/** The most seats of one section: a published section is one value in etcd, which takes 1.5 MiB. */
+/** The maximum number of seats in a section. A published section is a single etcd value, limited to 1.5 MiB. */
 export const sectionSeatsAtMost = 5_000
-/** The most sections and standing areas of one plan: a performance writes them all in one transaction. */
+/** The maximum number of sections and standing areas in a plan. A performance writes them all in one transaction. */
 export const areasAtMost = 400
-/** The most price zones of one plan. */
+/** The maximum number of price zones in a plan. */
 export const zonesAtMost = 200
-/** The most fixtures of one plan. */
+/** The maximum number of fixtures in a plan. */
 export const fixturesAtMost = 2_000
-/** The most characters of the picture under a plan. */
+/** The maximum length of a plan's background picture, in characters. */
 export const pictureLength = 2_000_000
-/** The longest label of a row or a seat. */
+/** The maximum length of a row or seat label. */
 export const labelLength = 12
 
 const label = z.string().min(1).max(labelLength)
 const name = z.string().min(1).max(80)
 
 /**
- * A seat as a manager draws it. `seatId` never changes and is never given to another seat, whatever happens to the
- * seat's label, row or position. `x` and `y` are in seat widths; neighbours stand about 1 apart.
+ * A seat as drawn by a manager. `seatId` never changes and is never reused, even if the seat's label, row or position
+ * changes. `x` and `y` are in seat widths; neighbours are about 1 apart.
  */
 const planSeat = z.looseObject({
   seatId: id,
@@ -35,26 +35,26 @@ const planSeat = z.looseObject({
   /** The `zoneId` of its price zone. A plan is published only when every seat has one. */
   zone: id.optional(),
   kind: seatKind.exclude(['other']),
-  /** For a companion seat: the `seatId` of its wheelchair place, in the same section. */
+  /** For a companion seat: the `seatId` of its wheelchair space, in the same section. */
   companionOf: id.optional(),
-  /** For a wheelchair place: the ordinary seats of its section that are taken out for it. */
+  /** For a wheelchair space: the ordinary seats in its section that it replaces. */
   insteadOf: z.array(id).min(1).max(4).optional(),
   ...seatMarks,
   /** Every new performance holds the seat back for this purpose. */
   heldFor: holdKind.optional(),
-  /** The seat can be taken out, as for an orchestra pit. */
+  /** The seat can be removed, for example for an orchestra pit. */
   isRemovable: z.boolean().optional(),
 })
 export type PlanSeat = z.infer<typeof planSeat>
 
-/** The seats are listed in the order in which they stand. Seats around a table are a row too. */
+/** Seats are listed in their physical order. The seats around a table also form a row. */
 const planRow = z.looseObject({ label, isTable: z.boolean().optional(), seats: z.array(planSeat) })
 export type PlanRow = z.infer<typeof planRow>
 
 /** The floor that an area is on, and the door that leads to it. A seat may name a door of its own. */
 const whereabouts = { level: z.string().max(40).optional(), door: seatMarks.door }
 
-/** `areaId` stays through all versions and layouts, and becomes the id of each performance's area. */
+/** `areaId` is stable across all versions and layouts, and becomes the id of each performance's area. */
 const planSection = z.looseObject({ areaId: id, name, ...whereabouts, rows: z.array(planRow) })
 export type PlanSection = z.infer<typeof planSection>
 
@@ -67,7 +67,7 @@ export const standingArea = z.looseObject({
 })
 export type StandingArea = z.infer<typeof standingArea>
 
-/** A picture under the plan, for tracing. Only the editor shows it. `x` and `y` are its top left corner. */
+/** A background picture for tracing, shown only in the editor. `x` and `y` are its top left corner. */
 const picture = z.looseObject({
   dataUrl: z
     .string()
@@ -90,7 +90,7 @@ export type HallPlan = z.infer<typeof hallPlan>
 
 export const emptyPlan: HallPlan = { zones: [], sections: [], standing: [], fixtures: [] }
 
-/** A seat with the row and the section that it stands in. */
+/** A seat with its row and section. */
 export interface FoundSeat {
   section: PlanSection
   row: PlanRow
@@ -105,7 +105,7 @@ export function* seatsIn({ sections }: Pick<HallPlan, 'sections'>): Generator<Fo
 export const seatCountOf = ({ rows }: { rows: readonly { seats: readonly unknown[] }[] }): number =>
   rows.reduce((sum, row) => sum + row.seats.length, 0)
 
-/** How many people the plan admits at most. A wheelchair place that replaces seats adds nobody. */
+/** The plan's capacity. A wheelchair space that replaces seats does not add to it. */
 export function placesOf(plan: HallPlan): number {
   let places = plan.standing.reduce((sum, area) => sum + area.capacity, 0)
   for (const { seat } of seatsIn(plan)) if (!seat.insteadOf) places++

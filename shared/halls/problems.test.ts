@@ -42,7 +42,7 @@ it('finds a section that is too large to store, and more held seats than a new p
   expect(found(plan)).toEqual(['section-too-large 5100', 'too-many-held 5100'])
 })
 
-it('refuses to hold both a wheelchair place and a seat that it replaces', () => {
+it('refuses to hold both a wheelchair space and a seat that it replaces', () => {
   const holding = (heldFor: 'press' | undefined) =>
     problemsOf(
       gridPlan({

@@ -12,7 +12,7 @@ import {
   sectionSeatsAtMost,
 } from './plan'
 
-/** Everything that can be wrong with a plan, the worst first, and whether it keeps the plan from being published. */
+/** Every possible problem with a plan, most severe first, and whether it prevents publishing. */
 export const stopsPublishing = {
   empty: true,
   'too-many-seats': true,
@@ -31,22 +31,22 @@ export const stopsPublishing = {
 }
 export type ProblemKind = keyof typeof stopsPublishing
 
-/** One problem covers all seats that have it. */
+/** One problem covers all affected seats. */
 export interface PlanProblem {
   kind: ProblemKind
   seats: FoundSeat[]
-  /** The number of seats, places or areas that is concerned. */
+  /** The number of affected seats, places or areas. */
   count: number
   /** The limit that `count` exceeds. */
   limit?: number
-  /** The name of the area, where the problem is an area's. */
+  /** The name of the area, if the problem concerns one. */
   name?: string
 }
 
-/** Seats that are nearer than this, in seat widths, stand on one spot. */
+/** Seats closer than this, in seat widths, overlap. */
 const spot = 0.4
 
-/** What is wrong with a plan, the worst first. @param licensed how many people the hall may admit */
+/** A plan's problems, most severe first. @param licensed the hall's licensed capacity */
 export function problemsOf(plan: HallPlan, licensed?: number): PlanProblem[] {
   const all = [...seatsIn(plan)]
   const areas = [...plan.sections, ...plan.standing]
@@ -93,7 +93,7 @@ const over = (kind: ProblemKind, count: number, limit: number, name?: string): P
 const ofSeats = (kind: ProblemKind, seats: FoundSeat[]): PlanProblem | false =>
   seats.length > 0 && { kind, seats, count: seats.length }
 
-/** The things whose key another thing has too. */
+/** The items with duplicate keys. */
 function doubled<T>(things: readonly T[], keyOf: (thing: T) => string): T[] {
   const first = new Map<string, T>()
   const twice = new Set<T>()
@@ -106,7 +106,7 @@ function doubled<T>(things: readonly T[], keyOf: (thing: T) => string): T[] {
   return [...twice]
 }
 
-/** An edit keeps the sections that it does not touch, so the editor checks only the changed ones again. */
+/** Untouched sections keep their identity across edits, so the editor rechecks only the changed ones. */
 function oncePerSection(find: (seats: FoundSeat[]) => FoundSeat[]) {
   const known = new WeakMap<PlanSection, FoundSeat[]>()
   return (section: PlanSection): FoundSeat[] => {
@@ -130,14 +130,14 @@ const withoutWheelchair = oncePerSection(seats => {
   return seats.filter(({ seat }) => seat.kind === 'companion' && !places.has(seat.companionOf ?? ''))
 })
 
-/** Neither could be sold from its hold, because each hold would keep the other's spot. */
+/** If a wheelchair space and a seat it replaces were both held, each hold would stop the other from being sold. */
 const heldWithItsSeats = oncePerSection(seats => {
   const held = seats.filter(({ seat }) => seat.heldFor)
   const ids = new Set(held.map(({ seat }) => seat.seatId))
   return held.filter(({ seat }) => seat.insteadOf?.some(seatId => ids.has(seatId)))
 })
 
-/** A wheelchair place may stand on the seats that are taken out for it. */
+/** A wheelchair space may overlap the seats that it replaces. */
 function onOneSpot(all: readonly FoundSeat[]): FoundSeat[] {
   const cellOf = (x: number, y: number) => Math.floor(x) * 40_000 + Math.floor(y)
   const cells = new Map<number, FoundSeat[]>()

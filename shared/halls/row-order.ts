@@ -7,7 +7,7 @@ export interface Point {
 }
 
 export function distance(a: Point, b: Point): number {
-  // Several times faster than `Math.hypot`, which guards against numbers that no plan has.
+  // Several times faster than `Math.hypot`, which guards against extreme values that never occur in a plan.
   return Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2)
 }
 
@@ -25,12 +25,12 @@ export function extent(values: readonly number[]): {
   return { low, high, middle: (low + high) / 2, length: high - low }
 }
 
-/** No other seat fits between two that are nearer than this, in seat widths. */
+/** No other seat fits between two that are closer than this, in seat widths. */
 const touchingBelow = 1.4
 
 /**
- * A row's seats in the order in which they stand, whatever their numbers and the row's shape. The row grows from one
- * seat, always by the seat that is nearest to one of its two ends.
+ * A row's seats in physical order, regardless of their numbers or the row's shape. Starting from one seat, it repeatedly
+ * adds the seat nearest to either end.
  */
 export function inOrder(seats: readonly Seat[]): Seat[] {
   const runsSideways = extent(seats.map(seat => seat.x)).length >= extent(seats.map(seat => seat.y)).length

@@ -3,13 +3,13 @@ import type { Input } from '../contract/service'
 import { packPlan } from './packed'
 import type { HallPlan } from './plan'
 
-/** The two procedures that save a draft: a page's client has them. */
+/** The two procedures that save a draft, as provided by a page's client. */
 interface Saving {
   storePiece(input: Input<'halls', 'storePiece'>): Promise<unknown>
   save(input: Input<'halls', 'save'>): Promise<{ version: number }>
 }
 
-/** Saves `plan` as the draft of a layout. @returns the `textId` to publish it by, and the draft's version */
+/** Saves `plan` as the draft of a layout. @returns the `textId` needed to publish it, and the draft's version */
 export async function savePlan(
   halls: Saving,
   to: Input<'halls', 'discard'>,

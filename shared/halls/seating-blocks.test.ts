@@ -7,7 +7,7 @@ import type { Seat, Section, Stage } from './venue'
 
 type Drawn = Point & Partial<Seat>
 
-/** Slots count through all rows. A seat's label is its slot, unless it has its own. */
+/** Slots are numbered consecutively across all rows. A seat's label defaults to its slot. */
 function sectionOf(rows: Drawn[][], isTable = false): Section {
   let slots = 0
   const seatOf = (drawn: Drawn): Seat => ({
@@ -58,12 +58,12 @@ describe('which seats are neighbours', () => {
     }
   })
 
-  it('tells an aisle from wide seats by the usual step of the row', () => {
+  it('distinguishes an aisle from wide seats by the row’s usual spacing', () => {
     expect(labelsIn(sectionOf([at(0, 1.8, 3.6, 7.2, 9, 10.8)])).sort()).toEqual(['0 1 2', '3 4 5'])
     expect(labelsIn(sectionOf([at(0, 1, 2.8, 3.8, 5.6, 6.6)])).sort()).toEqual(['0 1', '2 3', '4 5'])
   })
 
-  it('takes wide seats in two rows for one part of the venue', () => {
+  it('treats two rows of wide seats as one part of the auditorium', () => {
     const rows = [0, 2.5].map(y => times(4, n => ({ x: 2 * n, y })))
     expect(best(partOf(sectionOf(rows)), { count: 6 })).toMatchObject({ pieces: 2, patches: 1 })
   })
@@ -85,12 +85,12 @@ describe('which seats are neighbours', () => {
   })
 })
 
-describe('the best seats', () => {
+describe('best available seats', () => {
   const grid = (change: (x: number, y: number) => Partial<Seat> = () => ({})) =>
     times(15, y => times(11, x => ({ x, y, ...change(x, y) })))
 
   it.each([0, 45, 90, 180, 200, 270])(
-    'face the stage when the whole plan is turned by %i degrees',
+    'face the stage when the whole plan is rotated by %i degrees',
     degrees => {
       const [sin, cos] = [Math.sin((degrees * Math.PI) / 180), Math.cos((degrees * Math.PI) / 180)]
       const turned = (x: number, y: number) => ({ x: x * cos - y * sin, y: x * sin + y * cos })
@@ -103,7 +103,7 @@ describe('the best seats', () => {
     },
   )
 
-  it('go by grade first, and a seat without a grade has the third', () => {
+  it('are ranked by grade first, with ungraded seats counting as grade 3', () => {
     const grades: Record<number, number> = { 0: 2, 14: 1, 5: 4 }
     const section = sectionOf(grid((_, y) => ({ grade: grades[y] })))
     const rows = bestGroups([partOf(section)], { count: 11, zones: ['a'], most: 15 }).map(
@@ -118,10 +118,10 @@ describe('the best seats', () => {
   })
 })
 
-describe('a wheelchair place that stands instead of two seats', () => {
+describe('a wheelchair space that replaces two seats', () => {
   const section = sectionOf([[...at(0, 1, 2, 3, 4), { x: 1.5, y: 0, kind: 'wheelchair', insteadOf: [1, 2] }]])
 
-  it('does not part the ordinary seats around it', () => {
+  it('does not separate the ordinary seats around it', () => {
     expect(best(partOf(section), { count: 5 })).toMatchObject({ slots: [0, 1, 2, 3, 4], pieces: 1 })
   })
 
@@ -135,7 +135,7 @@ describe('a wheelchair place that stands instead of two seats', () => {
     expect(joined?.beside).toBe(3)
   })
 
-  it('ends them, and is ended by either', () => {
+  it('makes those seats unavailable, and is made unavailable by either of them', () => {
     expect(leftOf([partOf(section, [5])], ['a']).get('s')).toEqual({ seats: 3, wheelchairs: 0 })
     expect(leftOf([partOf(section, [2])], ['a']).get('s')).toEqual({ seats: 4, wheelchairs: 0 })
   })

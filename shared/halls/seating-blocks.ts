@@ -4,46 +4,49 @@ import type { Seat, SeatKind, Section, Stage } from './venue'
 
 export { distance, type Point } from './row-order'
 
-/** Seats of one row that stand side by side, in their order, without an aisle between them; or those of one table. */
+/** Adjacent seats in one row, in order and with no aisle between them, or the seats at one table. */
 export interface SeatingBlock {
   row: string
   isTable: boolean
   seats: readonly Seat[]
-  /** Each seat's distance from the best point of the venue, in seat widths, and what its grade and its view add. */
+  /** Each seat's distance from the best spot in the auditorium, in seat widths, plus penalties for its grade and view. */
   costs: readonly number[]
   /** The smallest of `costs`. */
   lowestCost: number
-  /** What the row adds to the cost of each of its seats. */
+  /** The row's penalty, added to the cost of each of its seats. */
   rowCost: number
   /** The side of the stage that the seats face. */
   facing: Facing
   /** The usual distance between neighbours, in seat widths. */
   pitch: number
   hasWheelchairs: boolean
-  /** No wheelchair place, no companion seat. */
+  /** The block has no wheelchair spaces or companion seats. */
   isPlain: boolean
 }
 
 /** Seats further apart than this, in pitches, have an aisle between them. */
 export const aisleFrom = 1.5
-/** Even the armchairs of a box stand no further apart than this, in seat widths. */
+/** Even the armchairs in a box are no further apart than this, in seat widths. */
 const widestPitch = 2.5
-/** The best row is this far from the stage's front edge: nearer ones look up, farther ones see less. In seat widths. */
+/**
+ * The best row's distance from the front of the stage, in seat widths. Closer rows have to look up, and further ones see
+ * less.
+ */
 const bestDepth = 8
-/** A seat width sideways counts less than one further back. */
+/** Sideways distance is penalised less than distance towards the back. */
 const sidewaysWeight = 0.5
-/** One grade outweighs any position in the venue. */
+/** A difference of one grade outweighs any difference in position. */
 const gradeCost = 200
 const usualGrade = 3
-/** Every seat with a restricted view comes after all others. */
+/** Seats with a restricted view rank below all others. */
 const restrictedViewCost = 10_000
 
 const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonly SeatingBlock[] }>()
 
 /**
- * The blocks of a section, the one with the best seat first. Without `spares`, the result is cached for each section.
- * @param stage the stage that the seats face; by default, a point in front of the section's middle
- * @param spares wheelchair places to put in instead of the seats that they replace. All other such places are left out
+ * A section's blocks, starting with the one that has the best seat. Without `spares`, the result is cached per section.
+ * @param stage the stage that the seats face; by default, a point in front of the section's centre
+ * @param spares wheelchair spaces to use instead of the seats they replace. All other such spaces are omitted
  */
 export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[] = []): readonly SeatingBlock[] {
   if (spares.length > 0) return layOut(section, stage, spares)
@@ -54,7 +57,7 @@ export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[
   return blocks
 }
 
-/** A seat for anybody: wheelchair places and companion seats are given on request only. */
+/** Whether a seat can be offered to anyone. Wheelchair spaces and companion seats are allocated only on request. */
 export const isForAnybody = (kind: SeatKind) => kind === 'seat' || kind === 'restricted-view'
 
 function layOut(section: Section, stage: Stage | undefined, spares: readonly Seat[]): SeatingBlock[] {
@@ -75,7 +78,7 @@ function layOut(section: Section, stage: Stage | undefined, spares: readonly Sea
     .sort((a, b) => a.lowestCost - b.lowestCost)
 }
 
-/** The step that a quarter of all steps stay below, so that aisles do not count. Fewer than three steps tell nothing. */
+/** The lower quartile of the steps, which ignores aisles. Needs at least three steps. */
 function pitchOf(steps: readonly number[]): number | undefined {
   if (steps.length < 3) return undefined
   const step = Float64Array.from(steps).sort()[Math.floor(steps.length / 4)] ?? 1
@@ -109,7 +112,7 @@ function splitAtAisles(seats: readonly Seat[], pitch: number): Seat[][] {
   return blocks
 }
 
-/** A wheelchair place is as wide as the seats that it replaces, and its companion seat belongs to it wherever it is. */
+/** A wheelchair space is as wide as the seats it replaces, and its companion seat always counts as a neighbour. */
 function areNeighbours(a: Seat, b: Seat, pitch: number): boolean {
   const overhang = ({ insteadOf }: Seat) => (insteadOf ? (insteadOf.length - 1) / 2 : 0)
   const reach = pitch * (aisleFrom + overhang(a) + overhang(b))

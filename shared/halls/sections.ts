@@ -4,7 +4,7 @@ import { areaIdOf, type Seat, type Section, type Stage, seatIdOf, stagesAmong } 
 /** Gives each seat of a section its slot. */
 export type SlotOf = (seatId: string) => number
 
-/** A section of a plan in the form that tills sell from, still without its `sectionId`. */
+/** Converts a plan section to the form that tills sell from, without its `sectionId` yet. */
 export function sectionFrom(plan: HallPlan, of: PlanSection, venueId: string, slotOf: SlotOf) {
   const { areaId, name, level } = of
   const ids = new Set(of.rows.flatMap(row => row.seats.map(seat => seat.seatId)))
@@ -41,8 +41,8 @@ function nearest(stages: readonly Stage[], seat: Seat | undefined): Stage | unde
 }
 
 /**
- * Gives out the slots of one area. A seat keeps the slot that any `earlier` section of the area gave it, and a new seat
- * gets a slot that no seat ever had.
+ * Allocates the slots of one area. A seat keeps the slot it had in any `earlier` section of the area, and a new seat gets
+ * a slot that has never been used.
  */
 export function slotsAfter(earlier: readonly Section[]): SlotOf {
   const slots = new Map<string, number>()
@@ -60,7 +60,7 @@ export function slotsAfter(earlier: readonly Section[]): SlotOf {
   }
 }
 
-/** The plan of sections that were stored before halls had plans. Their seats keep their slots when it is published. */
+/** Builds a plan from sections stored before halls had plans. Their seats keep their slots when it is published. */
 export function planFromSections(sections: readonly Section[], stages: readonly Stage[]): HallPlan {
   const zones = new Set(sections.flatMap(({ rows }) => rows.flatMap(row => row.seats.map(seat => seat.zone))))
   return {

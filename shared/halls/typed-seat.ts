@@ -7,7 +7,7 @@ const plain = (text: string): string =>
     .filter(word => !/^(row|seats?|reihe|platze?)$/.test(word))
     .join(' ')
 
-/** The text itself, and each seat of a range at its end. An order's number, such as `F02-001677`, is no range. */
+/** The text itself, plus each seat in a trailing range. An order number such as `F02-001677` is not a range. */
 function readingsOf(typed: string): string[] {
   const [, before, first, last] = /^(.*\D)([1-9]\d{0,2}) ?[-–] ?([1-9]\d{0,2})\s*$/.exec(typed) ?? []
   const length = before ? Number(last) - Number(first) + 1 : 0
@@ -15,8 +15,8 @@ function readingsOf(typed: string): string[] {
 }
 
 /**
- * Tests whether a search names a sold place: `F 12`, `12F`, `row F seat 12` or `F 12-14`, with or without the section in
- * front. A box's seat needs the name of its box.
+ * Tests whether a search matches a sold place: `F 12`, `12F`, `row F seat 12` or `F 12-14`, optionally preceded by the
+ * section. A seat in a box requires the box's name.
  */
 export function seeksSeat(typed: string): (place: { areaName?: string; placeLabel: string }) => boolean {
   const readings = /\d/.test(typed) ? readingsOf(typed) : []

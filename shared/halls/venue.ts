@@ -6,7 +6,7 @@ import { seatKind } from './seat-kind'
 
 export type SeatKind = z.infer<typeof seatKind>
 
-/** The purposes for which a hall holds seats back in every performance. `quota` is another seller's. */
+/** The purposes for which a hall holds seats back in every performance. `quota` is an agency allocation. */
 export const holdKinds = ['house', 'artist', 'press', 'technical', 'access', 'quota'] as const
 
 /** The corners of a shape on the plan. */
@@ -18,11 +18,11 @@ export const seatMarks = {
   door: z.string().min(1).max(20).optional(),
   /** Why the view is restricted. */
   viewNote: z.string().min(1).max(80).optional(),
-  /** The best seats are offered by grade, 1 first, and by position within a grade. A seat without a grade has 3. */
+  /** Best available ranks seats by grade, 1 first, then by position. The default grade is 3. */
   grade: z.number().int().min(1).max(5).optional(),
 }
 
-/** `slot` is stable for the section's life and never used again; `label` is what is printed. */
+/** `slot` is stable for the section's lifetime and never reused; `label` is the printed text. */
 export const seat = z.looseObject({
   slot: z.number().int().min(0).max(999_999),
   label: z.string().min(1).max(12),
@@ -31,9 +31,9 @@ export const seat = z.looseObject({
   zone: id,
   kind: seatKind,
   companionOf: z.number().int().min(0).optional(),
-  /** For a wheelchair place: the slots of the seats that are taken out for it. Either it is claimed, or they are. */
+  /** For a wheelchair space: the slots of the seats it replaces. Either the space or those seats can be claimed, never both. */
   insteadOf: z.array(z.number().int().min(0)).optional(),
-  /** The id that the hall's plans know the seat by. Absent in sections from before release 0.7.0. */
+  /** The seat's id in the hall's plans. Absent in sections from before release 0.7.0. */
   seatId: id.optional(),
   ...seatMarks,
   /** Every new performance blocks the seat for this purpose. */
@@ -47,7 +47,7 @@ export const row = z.looseObject({
   seats: z.array(seat),
 })
 
-/** A price zone of a hall's plan. `colour` is such as `#1f4fd6`. */
+/** A price zone in a hall's plan. `colour` is a hex value such as `#1f4fd6`. */
 export const zone = z.looseObject({
   zoneId: id,
   name: z.string().min(1).max(60),
@@ -58,7 +58,7 @@ export const zone = z.looseObject({
 })
 export type Zone = z.infer<typeof zone>
 
-/** Something on a hall's plan that is not sold. With one point it is only its label; with two, a line. */
+/** Something on a hall's plan that is not sold. With one point it is just a label; with two, a line. */
 export const fixture = z.looseObject({
   fixtureId: id,
   kind: z.enum(['stage', 'aisle', 'table', 'door', 'other']),
@@ -81,8 +81,8 @@ export const stagesAmong = (fixtures: readonly Fixture[]): Stage[] =>
   )
 
 /**
- * One section's geometry: the truth for what a seated area sells. A section that was published from a hall's plan never
- * changes: each shape of it has a `sectionId` of its own, and all of them share the `areaId`.
+ * A section's geometry: the source of truth for what a seated area sells. A section published from a hall's plan is
+ * immutable: each version has its own `sectionId`, and all versions share the `areaId`.
  */
 export const section = z.looseObject({
   venueId: id,
@@ -96,10 +96,10 @@ export const section = z.looseObject({
 })
 export type Section = z.infer<typeof section>
 
-/** The id of the area that a performance has for this section. */
+/** The id of a performance's area for this section. */
 export const areaIdOf = (of: Pick<Section, 'areaId' | 'sectionId'>): string => of.areaId ?? of.sectionId
 
-/** The id that the hall's plans know a seat by. */
+/** A seat's id in the hall's plans. */
 export const seatIdOf = (of: Pick<Section, 'sectionId'>, { seatId, slot }: Seat): string =>
   seatId ?? `${of.sectionId.slice(0, 100)}.${slot}`
 

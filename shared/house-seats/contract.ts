@@ -11,7 +11,10 @@ import { guestsAtOnce } from './guest-lines'
 import { ruledKinds } from './rules'
 import { holdRules } from './rules-shape'
 
-/** The places of a performance that are blocked on the same terms. `due`: those that its kind's rule would let go now. */
+/**
+ * The places in a performance that are blocked on the same terms. `due` lists those now due for release under the rule
+ * for their kind.
+ */
 const hold = z.looseObject({ why: blockWhy, ranges: z.array(slotRange), due: z.array(slotRange) })
 export type HouseSeatHold = z.infer<typeof hold>
 
@@ -20,22 +23,22 @@ const houseSeatsOfEvent = z.looseObject({
   rules: holdRules,
   /** How many other performances of its run are still to come. */
   otherDates: z.number(),
-  /** The agencies whose final list is not in. */
+  /** The agencies whose final list has not arrived. */
   awaited: z.array(z.string()).optional(),
 })
 export type HouseSeatsOfEvent = z.infer<typeof houseSeatsOfEvent>
 
-/** For each other performance of a run: how many of the places the step has reached. */
+/** For each other performance in a run: how many places the step affected. */
 const inRun = z.looseObject({
   dates: z.array(
     z.looseObject({
       start: instant,
       count: z.number(),
-      /** The labels of the named seats that it has not reached. */
+      /** The labels of the requested seats that it could not be applied to. */
       missing: z.array(z.string()).optional(),
       /** After a release: how many places the hold still has. */
       left: z.number().optional(),
-      /** The date was left out, because the hold would be over there already. */
+      /** The date was skipped, because the hold would already have expired for it. */
       isOver: z.boolean().optional(),
     }),
   ),
@@ -50,13 +53,13 @@ const guest = z.looseObject({
   byName: z.string(),
   places: z.array(namedPlace),
   isFree: z.boolean(),
-  /** Places that come back would go on sale: their hold is over, or ends within a minute. */
+  /** Returned places would go on sale, because their hold has expired or expires within a minute. */
   isHoldOver: z.boolean().optional(),
   /** How many of its places would be held again. After an exchange, that may be only some. */
   heldAgain: z.number().optional(),
-  /** Places that come back would be held again, although their hold is due for release. */
+  /** Returned places would be held again, even though their hold is due for release. */
   isHoldDue: z.boolean().optional(),
-  /** How many of them a door has let in. */
+  /** How many of them have been admitted. */
   came: z.number().optional(),
 })
 export type Guest = z.infer<typeof guest>
@@ -64,7 +67,7 @@ export type Guest = z.infer<typeof guest>
 const name = z.string().trim().max(longestName)
 const ofEvent = z.strictObject({ eventId: id })
 
-/** House seats and guest lists. Single blocks are made, sold and lifted through `blocks`. */
+/** House seats and guest lists. Individual blocks are created, sold and lifted through `blocks`. */
 export const houseSeatsContract = {
   list: reads('cashier').input(ofEvent).output(houseSeatsOfEvent).errors(refusing('NOT_FOUND')),
   setRules: writes('manager')
@@ -80,35 +83,41 @@ export const houseSeatsContract = {
     )
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Blocks these places, where they are free, in the run's other performances. `releaseAt` keeps its distance to the start. */
+  /** Blocks these places, where available, in the run's other performances. `releaseAt` keeps the same offset from each start. */
   blockInRun: writes('manager')
     .input(stepOnSlots.extend(blockTerms.shape))
     .output(inRun)
     .errors(refusing('NOT_FOUND', 'SEAT_TAKEN', 'IN_THE_PAST', 'LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
-  /** Gives these places new terms in the run's other performances, where they are blocked as one of `like`. `isWhole` changes all that is blocked so. */
+  /**
+   * Applies new terms to these places in the run's other performances, where their block matches one of `like`. `isWhole`
+   * changes every matching block.
+   */
   changeInRun: writes('manager')
     .input(stepOnSlots.extend({ ...blockTerms.shape, like: z.array(blockWhy).min(1), isWhole: z.boolean() }))
     .output(inRun)
     .errors(refusing('NOT_FOUND', 'NOT_BLOCKED', 'IN_THE_PAST', 'EDITED_MEANWHILE')),
-  /** Frees these places in the run's other performances, where they are blocked as this kind and for this holder. `isWhole` frees all that is blocked so. */
+  /**
+   * Releases these places in the run's other performances, where their block has this kind and holder. `isWhole` releases
+   * every matching block.
+   */
   unblockInRun: writes('manager')
     .input(stepOnSlots.extend({ like: blockWhy, isWhole: z.boolean().optional() }))
     .output(inRun)
     .errors(refusing('NOT_FOUND', 'NOT_BLOCKED', 'EDITED_MEANWHILE')),
 
-  /** From A to Z. */
+  /** In alphabetical order. */
   guests: reads('cashier')
     .input(ofEvent)
     .output(z.looseObject({ guests: z.array(guest) })),
   /**
-   * Gives each name an order of free tickets on places of one hold. A name that the list has already gets only the places that it lacks, so a
-   * list that was cut short is simply sent again. With too few places, nobody is added.
+   * Creates an order of free tickets for each name, using places from one hold. A name already on the list gets only its
+   * missing places, so an interrupted list can simply be resent. If there are too few places, no guests are added.
    */
   addGuests: writes('manager')
     .input(
       ofEvent.extend({
         from: blockWhy,
-        /** Why the tickets are free, as reports show it. */
+        /** The reason for the free tickets, as shown in reports. */
         reason: name.min(1),
         guests: z
           .array(
@@ -126,9 +135,9 @@ export const houseSeatsContract = {
       z.looseObject({
         added: z.number(),
         known: z.number(),
-        /** Those who were on the list, and got further places. */
+        /** Guests who were already on the list and received more places. */
         grown: z.array(z.string()),
-        /** Those who have more places than this list gives them. */
+        /** Guests who already have more places than this list gives them. */
         differing: z.array(z.string()),
         apart: z.array(z.string()),
       }),

@@ -6,7 +6,7 @@ export const longestName = 80
 export interface ListedGuest {
   name: string
   count: number
-  /** Whose guests they are; may be empty. */
+  /** Who invited the guest; may be empty. */
   host: string
 }
 
@@ -30,7 +30,7 @@ export interface GuestWarning {
     | 'number'
     | 'beyond'
     | 'answer'
-  /** The words that caused the problem, where they are known. */
+  /** The words that caused the problem, if known. */
   unread?: string | undefined
 }
 
@@ -38,7 +38,7 @@ export type ParsedGuest = ListedGuest | GuestWarning
 
 export const separatorOf = (line: string): string => ['\t', ';'].find(one => line.includes(one)) ?? ','
 
-/** A cell in quotation marks may have the separator in it, and keeps its marks. */
+/** A quoted cell may contain the separator, and keeps its quotation marks. */
 export const cellsOf = (line: string, separator: string): string[] =>
   line.split(new RegExp(`${separator}(?=(?:[^"]*"[^"]*")*[^"]*$)`)).map(cell => cell.trim())
 
@@ -54,7 +54,7 @@ export const numberOf = (word: string): number =>
 
 const countCell = new RegExp(`^(?:[x×] ?)?(${numeral})(?: ?(?:[x×]|${placesWord}))?$`, 'i')
 
-/** The number of a cell such as `2`, `two` or `2 tickets`. */
+/** The count in a cell such as `2`, `two` or `2 tickets`. */
 export function countIn(cell: string): number | undefined {
   const [, word] = countCell.exec(cell) ?? []
   return word ? numberOf(word) : undefined
@@ -67,16 +67,16 @@ const remarkWord =
   'wheelchair|rollstuhl\\w*|step.free|aisle|tb[acd]|maybe|unconfirmed|vielleicht|evtl|pay(?:s|ing)|to pay|(?:un)?paid|cancell?ed|not coming|declined|(?:be)?zahlt|abgesagt'
 const remark = new RegExp(`(?<=[(,;\\t] *)(${remarkWord})\\b|\\b(${remarkWord})(?=\\W*$)`, 'i')
 
-/** A remark begins a cell or a bracket, or ends the text. It is neither a name nor a host. */
+/** A remark appears at the start of a cell or bracket, or at the end of the text. It is neither a name nor a host. */
 export function remarkIn(text: string): GuestWarning | undefined {
   const unread = remark.exec(text)?.[0]
   return unread ? { problem: 'remark', unread } : undefined
 }
 
-/** What tells namesakes apart, and so belongs to the name in spite of its comma or brackets. */
+/** A suffix that distinguishes namesakes, and so is part of the name despite its comma or brackets. */
 export const namesake = /(?: *\((?:senior|junior|[js]n?r|jun|sen)\.?\)|, *(?:[js]n?r\.?|jun\.|sen\.))$/i
 
-/** Such a name may stand for several people, so it needs the number of all their places. */
+/** Whether a name may refer to several people, in which case it needs a total number of places. */
 export const isSeveral = (name: string): boolean =>
   /[&\d]|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs|famil(y|ie)|party)\b|^the \S+s$|\s(plus|and|with|und|mit)\s/i.test(
     name,
@@ -89,14 +89,14 @@ const countOrSeat = new RegExp(
   'i',
 )
 
-/** A name has no digit, sign or bracket. Only that of an organisation, such as `Radio 1`, may end in a number. */
+/** A name has no digits, symbols or brackets. Only an organisation's name, such as `Radio 1`, may end in a number. */
 const fitsName = (name: string) => nameWords.test(name.replace(isOrganisation(name) ? / \d+$/ : namesake, ''))
 
-/** A host may have a number, as `Channel 4` has, but is no count, seat or answer. */
+/** A host may contain a number, as in `Channel 4`, but must not be a count, a seat or a yes/no answer. */
 export const fitsHost = (host: string): boolean =>
   hostWords.test(host) && !countOrSeat.test(host) && !yes.test(host) && !no.test(host)
 
-/** The guest, if each part fits its place. */
+/** Returns the guest if every part is valid. */
 export function checked(guest: ListedGuest): ParsedGuest {
   const { name, count, host } = guest
   if (name === '' || Math.max(name.length, host.length) > longestName) return { problem: 'name' }

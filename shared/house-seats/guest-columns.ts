@@ -11,7 +11,7 @@ import {
   yes,
 } from './guest-cells'
 
-/** What a column holds, by its whole folded heading. `companions` counts without the guest. */
+/** Identifies a column by its whole folded heading. `companions` excludes the guest. */
 const headings = {
   name: /^((full |guest |guest s )?names?|namen|attendee|invitee|who)$/,
   first: /^((first|given|fore|christian|vor) ?names?|first)$/,
@@ -29,19 +29,19 @@ const kinds = Object.keys(headings) as GuestColumnKind[]
 function kindOf(title: string, at: number): GuestColumnKind | undefined {
   if (/^[-–#]$|^[-–] ?\S/.test(title)) return 'unused'
   const words = folded(title.replace('+', 'plus '))
-  // Further right, such a column may as well count or name the companions.
+  // In any other position, this column could equally hold the number or names of companions.
   if (/^(guests?|gast|gaste)$/.test(words)) return at === 0 ? 'name' : undefined
   return kinds.find(kind => headings[kind].test(words))
 }
 
 export interface GuestSheetFormat {
   separator: string
-  /** By column. Nothing for one whose heading is empty, unknown, or says what an earlier one does. */
+  /** One per column. Undefined if the heading is empty, unknown or a duplicate. */
   columns: (GuestColumnKind | undefined)[]
   titles: string[]
 }
 
-/** Reads a line as the headings of a sheet, if one of them is that of the names. */
+/** Reads a line as a sheet's headings, provided that it includes a name column. */
 export function sheetHeadedBy(line: string): GuestSheetFormat | undefined {
   const separator = separatorOf(line)
   const titles = cellsOf(line, separator).map(unquoted)
@@ -62,7 +62,7 @@ export const unknownHeadings = ({ columns, titles }: GuestSheetFormat): string[]
 const companionsIn = (cell: string) =>
   cell === '' || no.test(cell) ? 0 : yes.test(cell) ? 1 : countIn(cell.replace(/^\+ */, ''))
 
-/** Each cell means what its heading says, and nothing else. */
+/** Each cell is interpreted strictly according to its heading. */
 export function readRow({ separator, columns, titles }: GuestSheetFormat, row: string): ParsedGuest {
   const cells = cellsOf(row, separator).map(unquoted)
   const cell = (kind: GuestColumnKind) => cells[columns.indexOf(kind)] ?? ''

@@ -2,23 +2,23 @@ import { folded } from '../base/folded'
 import { type GuestWarning, fitsHost, remarkIn } from './guest-cells'
 import { isPlainlyHost } from './guest-shapes'
 
-/** The folded words of a heading that says no more than that a list follows. */
+/** The folded words of a heading that merely introduces a list. */
 const titleWord =
   /^((guest|gaste)?liste?|guests?|gaste|names|namen|updated?|final|new|neue|aktuelle|tonight|today|heute|abend|for|fur|the|die|our|unsere|s)$/
 const hostNamed = /^(?:guests? of|gäste von) (.+)$|^(.+)['’]s guests$/i
 const fullName = /^(\p{Lu}[\p{L}.'’-]* ){1,2}\p{Lu}[\p{L}'’-]+$/u
-/** These folded words say that somebody does not simply get free tickets tonight. */
+/** Folded words that suggest something other than free tickets for tonight. */
 const terms =
   /\b(pay\w*|cheap|price\w*|rate|half|discount\w*|concessions?|reserves?|waiting|standby|sick|ill|out|krank|night|eve|matinee|tomorrow|morgen|zahl\w*|ermassigt\w*|warteliste|mon|tues?|wed|thu(rs?)?|fri|sat|sun|(mon|tues|wednes|thurs|fri|satur|sun)days?|(mon|diens|donners|frei|sams|sonn)tag|mittwoch)\b/
 
-/** These say that somebody may not come. */
+/** Words that suggest the guest may not attend. */
 const answers =
   /\b(not?|unable|unavailable|cannot|can t|won t|apolog\w*|regrets?|sorry|away|absent|pending|awaiting|invited|unsure|possibl\w*|withdr\w*|nicht|keine?|absage|entschuldigt|verhindert|eingeladen|offen|unsicher)\b/
 const saysTerms = (words: string) => terms.test(words) || answers.test(words)
 
 /**
- * Whether what stands in a host's place may as well be a day, a price or a remark. The Sunday Times is a paper, and
- * whoever gives the guest's name a capital gives the host's one too.
+ * Whether the supposed host could instead be a day, a price or a remark. The Sunday Times is a newspaper, and someone who
+ * capitalises the guest's name would capitalise the host's too.
  */
 export function mayBeTerms({ name, host }: { name: string; host: string }): boolean {
   const isSmall = /^(?!(the|die|der|das) )\p{Ll}\P{Lu}*$/u.test(host) && /\p{Lu}/u.test(name)
@@ -26,8 +26,8 @@ export function mayBeTerms({ name, host }: { name: string; host: string }): bool
 }
 
 /**
- * Reads a line that ends in a colon. It is the list's title, or surely names a host; anything else may be a price or
- * another night, and is a doubt.
+ * Reads a line that ends in a colon. It must be the list's title or clearly a host; anything else could be a price or
+ * another night, and produces a warning.
  * @param title the performance's name
  */
 export function readHeading(heading: string, usualHost: string, title: string): { host: string } | GuestWarning {

@@ -71,7 +71,7 @@ it.each([
   expect(readGuestLines(line, 'Band')).toMatchObject({ guests: [{ name, count, host }], wrong: [] })
 })
 
-it('skips a heading and empty lines, and names each line that is wrong', () => {
+it('skips a heading and empty lines, and reports each invalid line', () => {
   const { guests, wrong } = readGuestLines(
     'Name;Count\r\n\r\nZoë;2\nzoe;1\n;2\nBo;0\nCy;21\nDi;1.5\nEd;-1\nBen & Jo\nAl + family',
     '',
@@ -119,7 +119,7 @@ it.each([
   expect(readGuestLines(line, '')).toMatchObject({ guests: [], wrong: [{ line: 1 }] })
 })
 
-it('puts a typed host before a heading, and a line’s own host before both', () => {
+it('prefers a typed host to a heading, and a line’s own host to both', () => {
   const { guests } = readGuestLines('Crew:\nAda Lee\nBo, 2, Press', 'Band', 'Quartet')
   expect(guests.map(({ host }) => host)).toEqual(['Quartet', 'Press'])
 })
@@ -137,12 +137,12 @@ it.each([
   ['Ann Lee Irish Times +1', 'Times'],
   ['Jo Bloggs Evening Echo 2', 'Echo'],
   ['Ann Lee Saturday', 'Saturday'],
-])('names what it does not understand in %j', (line, unread) => {
+])('reports what it does not understand in %j', (line, unread) => {
   expect(readGuestLines(line, '').wrong).toMatchObject([{ unread }])
 })
 
 it.each(['Hi Aoife,', 'Thanks,', 'Best,', 'Sent from my iPhone', 'Viele Grüße'])(
-  'gives %j no place',
+  'does not read %j as a guest',
   line => {
     expect(readGuestLines(line, '').wrong).toMatchObject([{ problem: 'greeting' }])
   },
@@ -182,7 +182,7 @@ it.each([
   expect(readGuestLines(line, '', '', 'Schubert after Dark').wrong).toMatchObject([{ problem }])
 })
 
-it('knows a name again under another host', () => {
+it('recognises the same name under another host', () => {
   expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toMatchObject([
     { line: 2, problem: 'twice' },
   ])
@@ -195,7 +195,7 @@ it.each(['Total: 2', 'TOTAL\t40', 'Grand total = 12 tickets', 'Total guests: 3',
   },
 )
 
-it('takes a name that only begins like a total', () => {
+it('accepts a name that merely starts like a total', () => {
   expect(readGuestLines('Total Theatre, 2', '').guests).toHaveLength(1)
 })
 
@@ -206,6 +206,6 @@ it.each([
   ['Uwe Ott, 2, Verhindert', 'terms'],
   ['Declined:\nDi Roe +1', 'section'],
   ['Not Attending:\nDi Roe +1', 'section'],
-])('takes the answer in %j for no host', (text, problem) => {
+])('does not mistake the answer in %j for a host', (text, problem) => {
   expect(readGuestLines(text, 'Band').wrong).toMatchObject([{ line: 1, problem }])
 })

@@ -9,30 +9,30 @@ export const guestsAtOnce = 200
 
 /** How a line was read. A heading or a total has neither a guest nor a problem. */
 export interface ReadLine extends Partial<GuestWarning> {
-  /** From 1. */
+  /** The line number, starting at 1. */
   line: number
   typed: string
   guest?: ListedGuest
 }
 
-/** A performance's lists have a name once, whoever invites. */
+/** A name appears only once across a performance's lists, regardless of host. */
 export const guestKey = ({ name }: Pick<ListedGuest, 'name'>): string => personKey(name)
 
 /** Matches the folded line. */
 const total =
   /^(grand |sub ?)?(totals?|sum|summe|(ins)?gesamt)( (guests|tickets|seats|places|comps|gaste|karten|platze))?( \d|$)/
-/** Matches a folded name that keeps places for nobody yet. */
+/** Matches a folded placeholder name for places not yet assigned. */
 const nobody = /^(spares?|reserved?|extras?|unallocated|rest|free|frei|n n)$/
-/** A folded heading that is about the list, and names no host. */
+/** Matches a folded heading that describes the list rather than naming a host. */
 const aboutList = /\b((guest|gaste)?liste?|names|namen|updated?|tonight|today|heute)\b/
-/** A folded text with such a word names a group or an occasion more often than a person. */
+/** Folded text containing one of these words is more likely a group or an occasion than a person. */
 const ofMany =
   /\b(of|members|staff|team|crew|cast|company|board|guests|friends|patrons|volunteers|sponsors|donors|critics|reviewers|artists|vips|opening|premiere|night|mitglieder|mitarbeiter|vorstand|ehrengaste|freikarten)\b/
-/** The lines of an email around its list. */
+/** The greetings and sign-offs around a list in an email. */
 const greeting =
   /^((hi|hello|dear|hallo|lieber?)( [^\d,]+)?[,!]$|best,$|((many )?thanks|thank you|cheers|(\w+ )?regards|best wishes|sent from|danke|vielen dank|(\S+ ){0,2}grü(ß|ss)en?|von meinem)\b)/i
 
-/** Whether a line outside a sheet may be a heading. A number of places settles it. */
+/** Whether a line outside a sheet may be a heading. A number of places rules that out. */
 function mayBeHeading(typed: string, title: string): boolean {
   const words = folded(typed)
   if (/^(guest ?list|gasteliste)\b/.test(words) || words === folded(title)) return true
@@ -48,9 +48,9 @@ function mayBeHeading(typed: string, title: string): boolean {
 }
 
 /**
- * Reads a pasted list: the rows of a sheet by its headings, and other lines by their shape. What fits neither is a
- * doubt. A line such as `Press:` names the host of those below it, unless there is a `typedHost`.
- * @param title the performance's name, which often heads a list
+ * Reads a pasted list: sheet rows by their headings, and other lines by their format. Anything else produces a warning. A
+ * line such as `Press:` sets the host for the lines below it, unless there is a `typedHost`.
+ * @param title the performance's name, which often appears at the top of a list
  */
 export function readGuestLines(
   text: string,
@@ -93,7 +93,7 @@ export function readGuestLines(
   return { lines, guests: [...guests.values()], wrong: lines.filter(({ problem }) => problem) }
 }
 
-/** A performance's guests by `guestKey`. One who got more places later has several orders. */
+/** A performance's guests by `guestKey`. A guest who was given more places later has several orders. */
 export function listedByName<Place>(
   guests: readonly { name: string; host: string; places: readonly Place[] }[],
 ) {

@@ -25,7 +25,7 @@ export const group =
 const companion = 'guest|friend|wife|husband|partner|partnerin|frau|mann|gast|begleitung'
 const companions = `(?:[+&]|\\b(?:plus|and|with|und|mit) ) *(?:(${numeral})(?: *(?:${companion}|guests|friends|others|gästen?|begleitungen|personen))?|(?:a )?(?:${companion}))`
 
-/** The ways to write a number beside a name. `more` is 1 where the number leaves out the guest. */
+/** The ways to write a number next to a name. `more` is 1 if the number excludes the guest. */
 const marks = [
   { pattern: `[,;\\t ]*${companions}$`, more: 1 },
   { pattern: ` *\\(${companions}\\)$`, more: 1 },
@@ -52,7 +52,7 @@ const stations = 'BBC|RT[ÉE]|ITV|ARD|ZDF|ORF'
 const outlet = new RegExp(
   `^(${stations})( |$)|^Channel \\d$|^(The )?(Evening|Daily|Morning|Sunday) (Echo|Mail|Post|Standard|Mirror|Star|World|Express|Herald|Telegraph|Independent)$|^(The )?(${papers})$`,
 )
-/** After a first name and a surname, such a word is a host or a day, and no further name. */
+/** After a first name and a surname, these words are a host or a day rather than part of the name. */
 const noSurname = new RegExp(
   `(?<=\\S \\S+ )(${papers}|${stations}|times|examiner|echo|news|magazine|zeitung|presse?|vip|aaa|\\bout|\\bno|standby|reserve|sick|photographer|reviewer|critic|journalist|editor|agent|manager|driver|producer|director|promoter|fotograf(in)?|kritiker(in)?|cast|crew|staff|board|sponsor|(mon|tues|wednes|thurs|fri|satur|sun)day|(mon|diens|donners|frei|sams|sonn)tag|mittwoch)$`,
   'i',
@@ -62,10 +62,10 @@ const beforeBareNumber = new RegExp(
   `^(\\p{L}[^\\s,;(]*(?: \\p{L}[^\\s,;(]*){1,4})(?<! (?:${stations}|channel|radio|row|seats?|table|box|reihe|platz|tisch|loge)) (\\d+)$`,
   'iu',
 )
-/** Only a station's number is surely no count. */
+/** Only the number in a station's name is definitely not a count. */
 const looseNumber = new RegExp(`(?<!Radio |Channel )\\b(${numeral})\\b`, 'i')
 
-/** Beside a name, anything else may as well be a remark, a companion or the next guest. */
+/** Anything else next to a name could equally be a remark, a companion or the next guest. */
 export const isPlainlyHost = (text: string) =>
   (isOrganisation(text) || group.test(folded(text)) || outlet.test(text)) && !looseNumber.test(text)
 
@@ -80,7 +80,7 @@ const particle =
 const filedName = new RegExp(`^(?:[^ ,]+, *[^ ,]+(?: [^ ,]+)?|(?:(?:${particle}) )+[^ ,]+, *[^ ,]+)$`, 'i')
 const smallWord = new RegExp(`^(${particle}|and|und|the|of|family|an|[dl]['’].+|[th][A-ZÁÉÍÓÚ].+)$`)
 
-/** Why a text is not just one name. */
+/** The reason why a text is not a single name, if any. */
 function doubtAbout(text: string): GuestWarning | undefined {
   const name = text.replace(namesake, '')
   if (/^"[^"]*"$/.test(name)) return undefined
@@ -133,7 +133,7 @@ function inWords(line: string): ParsedGuest {
   return isSentence(name) ? { problem: 'unclear' } : reading
 }
 
-/** Reads a line that has no headings above it, if it has one of the shapes that the manual lists. */
+/** Reads a line with no headings above it, if it has one of the formats listed in the manual. */
 export function readShape(typed: string): ParsedGuest {
   const line = typed.replace(/^\s*([-•*]|\d+[.)])\s+|^\s+|[\s,;]+$/g, '').replace(/[ \u00a0]+/g, ' ')
   const separator = separatorOf(line)

@@ -7,17 +7,17 @@ export type RuledKind = (typeof ruledKinds)[number]
 
 export const holdColours = ['blue', 'violet', 'red', 'grey', 'green', 'orange', 'pink'] as const
 export const holdSellers = ['cashier', 'manager', 'nobody'] as const
-/** `either` is the rule for unsold wheelchair places: they go when their section or their price is sold out. */
+/** `either` is the rule for unsold wheelchair spaces: they are released when their section or their price sells out. */
 export const soldOutRules = ['never', 'section', 'price', 'either'] as const
 
 export type HoldRule = {
   letter: string
   colour: (typeof holdColours)[number]
   soldBy: (typeof holdSellers)[number]
-  /** The hold is due so long before the start. */
+  /** The hold is due for release this many minutes before the start. */
   minutesBefore: number | null
   whenSoldOut: (typeof soldOutRules)[number]
-  /** A hold that is due goes on sale without a manager. Otherwise Tonight offers its release. */
+  /** A due hold goes on sale automatically. Otherwise the Front of house screen offers to release it. */
   goesByItself: boolean
 }
 export type HoldRules = Record<RuledKind, HoldRule>
@@ -34,7 +34,7 @@ export const usualHoldRules: HoldRules = {
   quota: { ...kept, letter: 'Q', colour: 'pink', soldBy: 'manager', minutesBefore: 120 },
 }
 
-/** The kind whose rule a block follows. A withdrawn number and a later release's kind have none. */
+/** The kind whose rule applies to a block. Withdrawn slots and kinds from later releases have none. */
 export function ruledKindOf({ kind }: Pick<BlockWhy, 'kind'>): RuledKind | undefined {
   if (kind === 'withdrawn' || kind === 'other') return undefined
   return kind === 'kill' ? 'technical' : kind === 'companion' ? 'access' : kind
@@ -50,7 +50,7 @@ export function maySell(rule: HoldRule | undefined, role: Role | undefined): boo
   return soldBy !== 'nobody' && mayCall(soldBy, role)
 }
 
-/** When a block is due: at a time, when something is sold out, or at whichever comes first. */
+/** When a block is due for release: at a set time, when something sells out, or whichever comes first. */
 export interface HoldEnd extends Pick<HoldRule, 'whenSoldOut' | 'goesByItself'> {
   atMs?: number
 }
@@ -62,6 +62,6 @@ export function endOf(rules: HoldRules, why: BlockWhy, start: string): HoldEnd {
   return { whenSoldOut, goesByItself, ...at }
 }
 
-/** Whether a block's own time lies after the start, as it may once that is brought forward. */
+/** Whether a block's release time is after the start, which can happen if the start is brought forward. */
 export const goesAfterStart = ({ releaseAt }: BlockWhy, start: string): boolean =>
   releaseAt !== undefined && Date.parse(releaseAt) > Date.parse(start)

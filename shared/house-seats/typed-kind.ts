@@ -1,7 +1,7 @@
 import { folded } from '../base/folded'
 import { type HoldRules, type RuledKind, ruledKinds } from './rules'
 
-/** The kind of hold that somebody means by its letter, or by its name or a beginning of that. */
+/** Resolves a hold kind from its letter, its name or a prefix of its name. */
 export function typedKind(
   typed: string,
   rules: HoldRules,

@@ -16,7 +16,7 @@ const shortened: Record<string, string> = {
 }
 const longWords = new RegExp(`\\b(${Object.keys(shortened).join('|')})\\b`, 'g')
 
-/** The same text for the usual spellings of one postal address, such as `9 Corve Street` and `9, Corve St`. */
+/** Normalises common spellings of a postal address, such as `9 Corve Street` and `9, Corve St`, to the same key. */
 export const addressMark = (address = ''): string =>
   folded(address)
     .replace(longWords, word => shortened[word] ?? word)

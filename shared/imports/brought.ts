@@ -1,21 +1,24 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 
-/** Stands in each record that an import has made or changed. So an erasure takes it with the rest. */
+/** Stored inside each record that an import created or changed, so that it is erased along with the record. */
 export const brought = z.looseObject({
   importId: id,
-  /** A hash of the record as that import left it. While it fits, the venue has changed nothing. */
+  /** A hash of the record as the import left it. If it still matches, the venue has not edited the record. */
   mark: z.string(),
-  /** An import made the record, and the venue had not changed it before this one. */
+  /** An import created the record, and the venue had not edited it before this import. */
   isMade: z.boolean().optional(),
   oldId: z.string().optional(),
-  /** For a performance: the file's name for its production. */
+  /** For a performance: the name of its production in the file. */
   production: z.string().optional(),
-  /** For a performance: the import that gave it its first prices, when it was a draft. */
+  /** For a performance: the import that set its first prices while it was a draft. */
   pricedIn: id.optional(),
-  /** For a performance: those of its price types that imports have added to the venue's list. */
+  /** For a performance: any of its price types that imports added to the venue's list. */
   priceTypes: z.array(z.string()).optional(),
-  /** The fields that the import changed, as they were; `null` for those that were absent. Absent if it made the record. */
+  /**
+   * The previous values of the fields that the import changed; `null` for fields that were absent. Omitted if the import
+   * created the record.
+   */
   before: z.record(z.string(), z.unknown()).optional(),
 })
 export type ImportOrigin = z.infer<typeof brought>

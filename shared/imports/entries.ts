@@ -7,12 +7,12 @@ import { consent, profile, purposes } from '../customers/profile'
 import { instant, planVersionId } from '../events/event'
 import { eventDetails } from '../events/event-details'
 
-/* An entry is what one row of a file says, in the venue's own terms. An export gives the same entries. */
+/* An entry is one row of a file, translated into the venue's own terms. An export produces the same entries. */
 
-/** The old system's number for it. */
+/** Its id in the old system. */
 const oldId = z.string().min(1).max(200).optional()
 
-/** The old system has withdrawn it. It is not made, but one that an earlier file brought is withdrawn here too. */
+/** The old system has cancelled it. It is not created, and is cancelled here too if an earlier file imported it. */
 const isCancelled = z.literal(true).optional()
 
 const customer = z.strictObject({
@@ -20,13 +20,13 @@ const customer = z.strictObject({
     .shape,
   oldId,
   email: mailAddress.optional(),
-  /** The address has no street, so it replaces none. */
+  /** The address has no street, so it does not replace an existing one. */
   isAddressPart: z.literal(true).optional(),
-  /** Its noes are about this person, and not about the address that another may share. */
+  /** The opt-outs apply to this person only, not to an address that someone else may share. */
   hasDied: z.literal(true).optional(),
   /** An answer without `at` has no date in the file. */
   consents: z.partialRecord(z.enum(purposes), consent.partial({ at: true })).optional(),
-  /** How many rows before it have the same name and postal address, and neither email nor telephone. */
+  /** How many earlier rows have the same name and postal address, and no email or telephone number. */
   namesakes: z.number().int().min(1).optional(),
 })
 
@@ -34,14 +34,14 @@ export const otherPricesAtMost = 120
 export const partPricesAtMost = 40
 const namedPrice = z.strictObject({ name: z.string().min(1).max(80), priceMinor })
 
-/** The area of a performance that an import makes without a plan. */
+/** The area id for a performance imported without a plan. */
 export const floorId = 'floor'
 
 const { name, presenter, type, location, description } = eventDetails.shape
 const event = z.strictObject({
   oldId,
   name,
-  /** Performances with the same text are one production. */
+  /** Performances with the same value belong to one production. */
   production: z.string().min(1).max(200),
   presenter: presenter.optional(),
   type: type.optional(),
@@ -52,26 +52,26 @@ const event = z.strictObject({
   doors: instant.optional(),
   currency,
   plan: z.strictObject(planVersionId.shape).optional(),
-  /** Standing places, where it has no plan. */
+  /** The standing capacity, if there is no plan. */
   capacity: z.number().int().min(1).max(1_000_000).optional(),
   /** One price for every place. */
   priceMinor: priceMinor.optional(),
-  /** Or else one for each, by the plan's names for its zones and its standing areas. */
+  /** Alternatively, one price per zone or standing area, using the plan's names. */
   partPrices: z.array(namedPrice).max(partPricesAtMost).optional(),
-  /** Beside these, such as a child's. One with a `part` holds only in that zone or standing area. */
+  /** Additional prices, such as a child price. One with a `part` applies only to that zone or standing area. */
   otherPrices: z
     .array(namedPrice.extend({ part: namedPrice.shape.name.optional() }))
     .max(otherPricesAtMost)
     .optional(),
   isOnSale: z.boolean(),
-  /** Its state or its name says that it is not on sale, so one that an earlier file put on sale is taken off. */
+  /** Its state or name shows that it is not on sale. If an earlier file put it on sale, it is taken off sale. */
   isWithheld: z.literal(true).optional(),
   isCancelled,
-  /** The venue's performance whose time has changed to this one. */
+  /** The existing performance that was rescheduled to this time. */
   eventId: id.optional(),
 })
 
-/** A code that is past its end. It is worth nothing, also if an earlier file brought it. */
+/** An expired code. It has no value, even if an earlier file imported it. */
 const isLeftOut = z.literal(true).optional()
 
 const giftCard = z.strictObject({
@@ -84,81 +84,84 @@ const giftCard = z.strictObject({
 })
 const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId, isCancelled, isLeftOut })
 
-/** A day without a time stands for its noon, so the time of a sale is only certain to within this. */
+/** A date without a time is treated as noon, so a sale time is accurate only to within this margin. */
 export const halfDayMs = 43_200_000
 
-/** So many tickets may stand in one row. */
+/** The maximum number of tickets in one row. */
 export const ticketsInRow = 2_000
 
-/** The tickets of one row. They come in together, or not at all. */
+/** The tickets in one row. They are imported together or not at all. */
 const sold = z.strictObject({
-  /** The rows of one order have the same. `key` is the same in every file that has the order. */
+  /** Shared by all rows of an order. `key` is the same in every file that contains the order. */
   order: z.strictObject({
     key: z.string().min(1).max(1_000),
-    /** Instead of `key`, where the file has an earlier buyer of the same name: a later file may have them the other way round. */
+    /**
+     * Used instead of `key` if the file has an earlier buyer with the same name, because a later file may list them in
+     * the opposite order.
+     */
     lastingKey: z.string().min(1).max(1_000).optional(),
     number: z.string().min(1).max(80).optional(),
     at: instant.optional(),
     buyer: customer.optional(),
     notes: z.string().optional(),
-    /** What was paid of a reservation. */
+    /** The amount paid towards a reservation. */
     paidMinor: amountMinor.optional(),
-    /** The file has one sum for it, which its rows share evenly. */
+    /** The file gives one total for the order, split evenly across its rows. */
     hasOneSum: z.boolean().optional(),
-    /** The file has all that the order has of the file's performances. What an earlier file had beyond that is cancelled. */
+    /** The file has all of the order's tickets for the file's performances. Any others from an earlier file are cancelled. */
     isWhole: z.boolean().optional(),
-    /** The manager says that the file has only what is new. */
+    /** The manager has confirmed that the file contains only additions. */
     onlyAdds: z.boolean().optional(),
-    /** `isWhole` goes for the coming performances that the file lacks, too. */
+    /** `isWhole` also applies to upcoming performances that are not in the file. */
     hasAllDates: z.boolean().optional(),
   }),
-  /** Absent for the venue's earlier system. */
+  /** Absent for tickets from the venue's previous system. */
   agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),
-  /** One of the venue's, or one that the import makes. */
+  /** An existing performance, or one that the import creates. */
   performance: z.union([id, event]),
-  /** Its start before it was postponed, unless the row names the new one. */
+  /** Its start before it was postponed, unless the row gives the new one. */
   soldFor: instant.optional(),
   state: z.enum(['paid', 'unpaid', 'cancelled']),
-  /** The row takes tickets back, as one with a minus does. It has the same text in every file, and no other row has that. */
+  /** Set if the row reverses tickets, as a negative row does. The value is unique to the row and the same in every file. */
   reversal: z.string().max(200).optional(),
-  /** Such a row does not say how many tickets. */
+  /** The reversal row does not give a number of tickets. */
   isUncounted: z.literal(true).optional(),
-  /** When these tickets were sold, if that was on another day than the rest of their order. */
+  /** When these tickets were sold, if on a different day from the rest of their order. */
   at: instant.optional(),
-  /** Only the venue says so, of tickets whose guests have other places now. */
+  /** Never set by a file. Marks tickets that have since been exchanged for other places. */
   isExchanged: z.literal(true).optional(),
-  /** Or else, how many more the row's party has on other places. */
+  /** Otherwise, how many more tickets the row's party has in other places. */
   alsoExchanged: z.number().optional(),
-  /** How many of a reservation's tickets were collected apart, as an order of their own. */
+  /** How many of a reservation's tickets were collected separately, as their own order. */
   splitOff: z.number().optional(),
   /** The prices of the party's tickets that the venue has refunded or exchanged. */
   gone: z.array(z.number()).optional(),
   currency,
   priceName: z.string().min(1).max(80).optional(),
-  /** The name of the package that it is a season ticket of. */
+  /** For a season ticket: the name of its package. */
   season: z.string().min(1).max(70).optional(),
-  /** The row has no price, so a ticket that the venue has keeps its own, and a new reservation gets the venue's. */
+  /** The row has no price, so an existing ticket keeps its price and a new reservation uses the venue's. */
   isUnpriced: z.literal(true).optional(),
-  /** The row has one sum, which its tickets share evenly. */
+  /** The row has one total, split evenly across its tickets. */
   isSumShared: z.literal(true).optional(),
   tickets: z
     .array(
       z.strictObject({
-        /** Without an area, any free seat will do. Without a slot, any place of the area. */
+        /** Without an area, any available seat is used. Without a slot, any place in the area. */
         areaId: id.optional(),
         slot: z.number().int().min(0).max(999_999).optional(),
-        /** Without a slot: the kind of place that the guest needs, if one is free. */
+        /** Without a slot: the kind of place that the customer needs, if available. */
         needs: z.enum(['wheelchair', 'companion']).optional(),
-        /** Without a slot: those of the row that the guest wants, if one is free. */
+        /** Without a slot: the slots of the customer's preferred row, used if one is available. */
         among: z.array(z.number()).max(1_000).optional(),
         code: z.string().min(1).max(400).optional(),
-        /** Its barcode is the only one of its party. */
+        /** Its barcode is shared by its whole party. */
         isCodeShared: z.boolean().optional(),
-        /** For the others of such a party: that barcode. */
+        /** For the other tickets in such a party: the shared barcode. */
         partyCode: z.string().min(1).max(400).optional(),
-        /** The old system's door has scanned it, and a door here may still open for its performance. */
+        /** It was scanned in the old system, and a door here may still open for its performance. */
         wasScanned: z.boolean().optional(),
-        /** Instead of the row's. */
+        /** Overrides the row's price name. */
         priceName: z.string().min(1).max(80).optional(),
         priceMinor,
       }),
@@ -179,7 +182,7 @@ export type ImportKind = keyof typeof entryShapes
 export const kinds = Object.keys(entryShapes) as [ImportKind, ...ImportKind[]]
 export type ImportEntry<K extends ImportKind = ImportKind> = z.infer<(typeof entryShapes)[K]>
 
-/** A price's name as a file has it, such as `Stalls Child`. */
+/** A price's name as written in a file, such as `Stalls Child`. */
 export const priceHeading = ({ name, part }: { name: string; part?: string | undefined }): string =>
   part ? `${part} ${name}` : name
 

@@ -21,7 +21,7 @@ FROM sales
 GROUP BY ALL
 ORDER BY revenue DESC, type`,
   },
-  /** A query writes nothing, so this is the half of buying that reads. */
+  /** Queries are read-only, so this covers only the read half of buying. */
   buy: {
     fields: ['event'],
     sql: `SELECT events.name AS event, starts_at, areas.name AS part,
@@ -55,7 +55,7 @@ export const exampleNames = Object.keys(examples) as ExampleName[]
 
 export const fieldsOf = (name: ExampleName): readonly string[] => examples[name].fields
 
-/** The first line holds what is asked for, so that people can fill it in. An empty field matches everything. */
+/** The first line holds the parameters, so that users can fill them in. An empty field matches everything. */
 export function exampleSql(name: ExampleName, asked: Record<string, string> = {}): string {
   const fields = fieldsOf(name).map(field => `'${(asked[field] ?? '').replaceAll("'", "''")}' AS ${field}`)
   return `${fields.length > 0 ? `WITH asked AS (SELECT ${fields.join(', ')})\n` : ''}${examples[name].sql}`

@@ -1,15 +1,15 @@
 interface OutcomeTraits {
-  /** How an import counts the row. One that is `marked` or `noted` writes something, but is no imported row. */
+  /** How an import counts the row. `marked` and `noted` rows cause a write, but do not count as imported. */
   counts: 'made' | 'changed' | 'marked' | 'noted' | 'unchanged' | 'refused'
-  /** The manager should read these rows. */
+  /** The manager should review these rows. */
   needsLook?: true
-  /** The venue has the row's tickets before anything is written. */
+  /** The row's tickets already exist before anything is written. */
   isHere?: true
-  /** The venue will not have what the row says. */
+  /** The row's data will not be imported. */
   staysOut?: true
 }
 
-/** What can become of an entry. `importsText.fates` explains each. */
+/** The possible outcomes for an entry. `importsText.fates` explains each one. */
 export const fateTraits = {
   new: { counts: 'made' },
   namesake: { counts: 'made' },

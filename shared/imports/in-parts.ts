@@ -8,18 +8,18 @@ export interface Bringing {
   bring(part: Input<'imports', 'bring'>): Promise<Verdicts>
   fileName: string
   isTrial: boolean
-  /** Told after each part. The import stops if it answers `false`. */
+  /** Called after each batch. Return `false` to stop the import. */
   goesOn(done: number): boolean
 }
 
-/** A performance and a gift card each take a transaction, so their parts are smaller. */
+/** Each performance or gift card needs its own transaction, so their batches are smaller. */
 const partSizes = { customers: partAtMost, events: 20, tickets: 300, 'gift-cards': 200, vouchers: 200 }
 
 /** Whether the entry after `n` belongs to the same order. Such entries are written together. */
 export const goesOnAfter = ({ kind, entries }: ImportEntries, n: number): boolean =>
   kind === 'tickets' && n + 1 < entries.length && entries[n]?.order.key === entries[n + 1]?.order.key
 
-/** Sends a file's entries to the till. @returns the fates of those that were sent */
+/** Sends a file's entries to the till. @returns the outcome of each entry sent */
 export async function bringInParts(found: ImportEntries, { bring, goesOn, fileName, isTrial }: Bringing) {
   const { kind, entries } = found
   const importId = newId()
@@ -54,7 +54,7 @@ export async function bringInParts(found: ImportEntries, { bring, goesOn, fileNa
     return true
   }
 
-  // A row further down may have left the seat that a refused one wants.
+  // A later row may have released the seat that a rejected row needs.
   let [positions, moved] = [[...entries.keys()], 0]
   while ((await send(positions)) && all.refused.some(({ reason }) => reason === 'seat-taken')) {
     if (countedAs(fates, 'changed') === moved) break

@@ -1,3 +1,3 @@
-/** Whether a file's words for a state or a payment may mean that only a part is paid. */
+/** Whether a status or payment description may indicate a part payment. */
 export const speaksOfPart = (words = ''): boolean =>
   /[%€£$\d]|\b(part|dep|half|instal|bal|some|teil|an(ge)?zahl)/i.test(words)

@@ -3,14 +3,14 @@ import { sharesOf } from '../seasons/shares'
 import type { ImportEntry } from './entries'
 
 /*
- * What a row with a minus means for the tickets of its sale. The reader applies this within a file, and the venue across
- * files.
+ * How a negative row affects the tickets of its sale. The reader applies these rules within a file, and the venue applies
+ * them across files.
  */
 
 type RefundableSale = ImportEntry<'tickets'>
 type PricedItem = { priceMinor: number }
 
-/** A row that names neither a seat nor a number takes back as many of the last tickets as its sum pays for. */
+/** A row with neither a seat nor a quantity returns as many of the last tickets as its amount covers. */
 export function countedBySum({ tickets, isUncounted }: RefundableSale, sold: readonly PricedItem[]): RefundableSale['tickets'] {
   const [ticket, further] = tickets
   if (!ticket || further || !isUncounted || ticket.slot !== undefined) return tickets
@@ -27,17 +27,20 @@ export function countedBySum({ tickets, isUncounted }: RefundableSale, sold: rea
 export const namesTickets = ({ tickets }: RefundableSale): boolean =>
   tickets.some(({ code, slot }) => (code ?? slot) !== undefined)
 
-/** A row without a sum gives back their price. */
+/** A row without an amount refunds the tickets' full price. */
 export const refundsPrice = ({ tickets }: RefundableSale, gone: readonly PricedItem[]): boolean =>
   [0, ticketsMinor(gone)].includes(ticketsMinor(tickets))
 
-/** Whether a row with another sum still means these tickets. Without a number of tickets, a small sum may only lower a price. */
+/**
+ * Whether a row with a different amount still refers to these tickets. Without a quantity, a small amount may just be a
+ * price reduction.
+ */
 export function refundsOtherSum(entry: RefundableSale, gone: readonly PricedItem[]): boolean {
   const share = ticketsMinor(entry.tickets) / ticketsMinor(gone)
   return !entry.isUncounted || (namesTickets(entry) && share > 0.5 && share < 1.5)
 }
 
-/** What is left of a sale costs its sum less the refund. */
+/** The remaining tickets cost the sale's total less the refund. */
 export const pricesLeft = (entry: RefundableSale, gone: readonly PricedItem[], left: readonly PricedItem[]): number[] =>
   refundsPrice(entry, gone) || left.length === 0
     ? left.map(ticket => ticket.priceMinor)

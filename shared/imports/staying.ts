@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** Why a record stays when its import is taken back. `importsText.earlier.stay` explains each. */
+/** Why a record is kept when its import is undone. `importsText.earlier.stay` explains each reason. */
 const reasons = [
   'later-import',
   'awaits-order',
@@ -20,7 +20,7 @@ export type WhyStays = (typeof reasons)[number]
 export const staying = z.object({ name: z.string(), why: z.enum(reasons) })
 export type Staying = z.infer<typeof staying>
 
-/** The names for each reason that occurs. */
+/** Groups the names by reason, omitting unused reasons. */
 export const byReason = (all: readonly Staying[]): { why: WhyStays; names: string[] }[] =>
   reasons
     .map(why => ({ why, names: all.flatMap(item => (item.why === why ? item.name : [])) }))

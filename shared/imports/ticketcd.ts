@@ -4,10 +4,10 @@ import { writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 
-/** What the page can send in one message, and what that may unpack to. The command takes larger files. */
+/** The maximum packed and unpacked size of a file sent from the page in one message. The command accepts larger files. */
 export const shopLimits = { packed: 900_000, bytes: 10_000_000 }
 
-/** What does not add up in a line of TickETCD's data. */
+/** The inconsistencies that a line of TickETCD data can have. */
 export const shopQuestion = z.enum([
   'unreadable',
   'unknown-key',
@@ -24,7 +24,7 @@ export const shopQuestion = z.enum([
 export type ShopQuestion = z.infer<typeof shopQuestion>
 
 const shopTrial = z.looseObject({
-  /** The file is `unreadable` if it is cut off or has none of TickETCD's keys. The venue has all of a `known` one. */
+  /** A file is `unreadable` if it is truncated or has no TickETCD keys, and `known` if the venue already has all its data. */
   state: z.enum(['unreadable', 'tried', 'known', 'written']),
   users: z.number(),
   purchases: z.number(),
@@ -33,7 +33,7 @@ const shopTrial = z.looseObject({
 })
 export type ShopImportPreview = z.infer<typeof shopTrial>
 
-/** An import of TickETCD's data, by the page or by the command. */
+/** An import of TickETCD data, started from the page or the command line. */
 export const shopRecord = z.looseObject({
   importId: id,
   at: instant,
@@ -42,7 +42,7 @@ export const shopRecord = z.looseObject({
 export type ShopRecord = z.infer<typeof shopRecord>
 
 export const shopContract = {
-  /** Tries or brings in a whole file, which is deflated and in base64. Lines that do not add up are left out. */
+  /** Previews or imports a whole file, deflated and base64-encoded. Inconsistent lines are skipped. */
   bringShop: writes('manager')
     .input(
       z.strictObject({
@@ -53,7 +53,7 @@ export const shopContract = {
     )
     .output(shopTrial)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Removes all of it, or nothing if the venue has built on it. */
+  /** Undoes the whole import, or does nothing if later data depends on it. */
   takeShopBack: writes('manager')
     .input(z.strictObject({ importId: id }))
     .output(z.looseObject({ isBuiltOn: z.boolean() }))

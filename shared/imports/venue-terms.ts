@@ -7,9 +7,9 @@ const area = z.looseObject({
   areaId: id,
   name: z.string(),
   sectionId: id.optional(),
-  /** What the counter calls its tickets. */
+  /** The names of its tickets at the counter. */
   ticketNames: z.array(z.string()).optional(),
-  /** Those that hold places in it. */
+  /** The agencies with an allocation in this area. */
   agencies: z.array(z.string()).optional(),
 })
 export type VenueArea = z.infer<typeof area>
@@ -29,7 +29,7 @@ const layout = z.looseObject({
   layout: z.string(),
   plan: planVersionId,
   areas: z.array(area),
-  /** The zones that have seats, each with the names of the sections that those are in. */
+  /** The seated zones, each with the names of the sections its seats are in. */
   zones: z.array(z.looseObject({ name: z.string(), sections: z.array(z.string()) })).optional(),
 })
 export type VenueLayout = z.infer<typeof layout>
@@ -44,19 +44,19 @@ const performance = z.looseObject({
   location: z.string(),
   currency: z.string(),
   areas: z.array(area),
-  /** All that a ticket for it may cost. */
+  /** All possible ticket prices for the performance. */
   prices: z.array(z.number()).optional(),
   agencies: z.array(z.string()),
 })
 export type VenuePerformance = z.infer<typeof performance>
 
-/** What a file leaves to the venue, and the names by which it can mean the venue's performances and seats. */
+/** The venue's defaults for an import, and the names that a file can use to refer to its performances and seats. */
 export const venueTerms = z.looseObject({
   timeZone: z.string(),
   currency: z.string(),
   layouts: z.array(layout),
   performances: z.array(performance),
-  /** An earlier file has brought tickets. */
+  /** Tickets have already been imported from an earlier file. */
   hasOldTickets: z.boolean().optional(),
   /** The rows of each section. */
   sections: z.record(id, z.array(row)),

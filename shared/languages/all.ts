@@ -15,7 +15,7 @@ export const inSystemLanguage = (message: Message): string => wordedIn(catalogue
 
 let readers: ((typed: string) => string)[] | undefined
 
-/** What a typed search means in English, once for each language; as it was typed first. */
+/** The search text as typed, followed by its English translation from each language. */
 export function inEnglish(typed: string): string[] {
   readers ??= Object.values(catalogues).map(toEnglishFrom)
   return readers.map(read => read(typed))

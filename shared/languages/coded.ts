@@ -2,7 +2,7 @@ import type { Coded, Message } from '../base/message'
 import { messages } from './en/messages'
 import { isCoded, textOf, type TextTemplate } from './wording'
 
-/** Where the catalogue takes a text, the core may give another message. */
+/** Wherever the catalogue takes a string, the core may pass a nested message. */
 type MessageArguments<Data> = { [At in keyof Data]: string extends Data[At] ? Message : Data[At] }
 
 type Makers<Group> = {
@@ -32,12 +32,12 @@ const makersOf = (group: string, all: Record<string, TextTemplate>) =>
     ]),
   )
 
-/** Makes the messages of the English catalogue: `coded.backup.empty(path)`. */
+/** Message constructors for the English catalogue, such as `coded.backup.empty(path)`. */
 export const coded = Object.fromEntries(
   Object.entries(messages).map(([group, all]) => [group, makersOf(group, all)]),
 ) as { [Group in keyof typeof messages]: Makers<(typeof messages)[Group]> }
 
-/** An error that people will read. Its `message` is English, for logs and commands; `messageIn` gives its code. */
+/** A user-facing error. Its `message` is in English, for logs and commands, and `messageIn` returns its code. */
 export class MessageError extends Error {
   readonly #said: Message
 
@@ -51,7 +51,7 @@ export class MessageError extends Error {
   }
 }
 
-/** What any thrown value says, with its code if it has one. */
+/** The message of any thrown value, with its code if it has one. */
 export function messageIn(error: unknown): Message {
   if (error instanceof MessageError) return error.said
   return error instanceof Error ? error.message : String(error)

@@ -10,7 +10,7 @@ export function missingWords(model: unknown, translation: unknown, path: string[
   return model && (!translation || typeof translation !== typeof model) ? [path.join('.')] : []
 }
 
-/** `own`, with its gaps filled from `model`. A translator can so look at a language that is half done. */
+/** `own`, with its gaps filled from `model`, so that translators can preview an unfinished language. */
 export function completed<Words>(model: Words, translation: unknown): Words {
   if (!isGroup(model) || !isGroup(translation)) return (translation || model) as Words
   const filled = Object.keys(model).map(key => [key, completed(model[key], translation[key])])

@@ -2,14 +2,14 @@ import { amountText, formatMoney } from '../base/money'
 
 interface Conventions {
   locale: string
-  /** Where money is written otherwise: `en-GB` would call an American venue's own dollars `US$`. */
+  /** A separate locale for money, if needed. `en-GB` would show an American venue's own dollars as `US$`. */
   moneyLocale?: string
   units: [minutes: string, hours: string, days: string]
 }
 
 const byteUnits = ['B', 'KB', 'MB', 'GB', 'TB']
 
-/** How a language writes numbers, money, lists and dates, by the platform's rules. */
+/** Formats numbers, money, lists and dates for a language, using the platform's rules. */
 export function formatOf({ locale, moneyLocale = locale, units: [minutes, hours, days] }: Conventions) {
   const numbers = new Intl.NumberFormat(locale)
   const plurals = new Intl.PluralRules(locale)
@@ -48,7 +48,7 @@ export function formatOf({ locale, moneyLocale = locale, units: [minutes, hours,
       if (ms < 120 * 60_000) return measure(ms / 60_000, minutes)
       return ms < 48 * 3_600_000 ? measure(ms / 3_600_000, hours) : measure(ms / 86_400_000, days)
     },
-    /** `212 MB`, in thousands, as disks are sold. */
+    /** `212 MB`, in decimal units, as used for disk sizes. */
     bytes(value: number): string {
       const step = value < 1 ? 0 : Math.min(byteUnits.length - 1, Math.floor(Math.log10(value) / 3))
       const figure = value / 1_000 ** step

@@ -1,6 +1,6 @@
 import type * as english from './en'
 
-/** All words of one language. English defines the shape, so the compiler names each word that another language lacks. */
+/** All strings of one language. English defines the shape, so the compiler reports any string that another language lacks. */
 export type Catalogue = AnyWords<typeof english>
 
 /** The only words that an export may use, so that rewording a screen cannot change a file. */

@@ -12,13 +12,13 @@ import { wordedIn } from './wording'
 
 const { en, de } = catalogues
 
-describe('a language that lacks half of its words', () => {
+describe('a language with half of its strings missing', () => {
   const half = {
     ...Object.fromEntries(Object.entries(de).filter(([name]) => name < 'm')),
     zoomText: { ...de.zoomText, in: '' },
   }
 
-  it('has each of them named, which fails the build', () => {
+  it('has each missing string reported, which fails the build', () => {
     expect(gapsIn(catalogues)).toEqual([])
     const gaps = gapsIn({ en, de, nl: half })
     expect(gaps).toEqual(
@@ -27,7 +27,7 @@ describe('a language that lacks half of its words', () => {
     expect(gaps).not.toContain('nl: zoomText.out')
   })
 
-  it('shows English in their place while somebody works on it', () => {
+  it('falls back to English while the translation is in progress', () => {
     const { zoomText, ordersText } = completed(en, half)
     expect([zoomText.in, zoomText.out, ordersText.title]).toEqual(['Zoom in', 'Verkleinern', 'Orders'])
   })
@@ -39,7 +39,7 @@ it('writes German plurals, lists and money', () => {
   expect(de.format.formatMoney(123_450, 'EUR')).toBe('1.234,50\u00a0€')
 })
 
-it('writes a German sheet with the symbol behind the amount', () => {
+it('writes a German sheet with the currency symbol after the amount', () => {
   const about = {
     currency: 'EUR',
     timeZone: 'UTC',
@@ -69,22 +69,22 @@ it.each([
   expect(readLocal(toEnglishFrom(de)(typed), '2026-12-25T10:00')).toBe(local)
 })
 
-it('finds events by German days', () => {
+it('finds events by German dates', () => {
   const days = daysNamed('so Samstag', Date.parse('2026-12-25'), 'UTC')
   expect(days?.rest).toBe('so')
   expect(['2026-12-26', '2026-12-27'].map(start => days?.isOn({ start }))).toEqual([true, false])
 })
 
-describe('a message of the core', () => {
+describe('a message from the core', () => {
   const sent = JSON.parse(
     JSON.stringify(coded.start.inTurn(coded.cluster.silent('/mnt/a $& b'), 'etcdserver: too busy.')),
   )
 
-  it('is worded with the messages inside it, and leaves names and the text of others alone', () => {
+  it('is translated along with its nested messages, leaving names and third-party text unchanged', () => {
     expect(wordedIn(de, sent)).toBe('/mnt/a $& b antwortet nicht. etcdserver: too busy.')
   })
 
-  it('is English on a page without a translation, and where its code is not known', () => {
+  it('falls back to English if the page has no translation or the code is unknown', () => {
     const english = '/mnt/a $& b is unreachable. etcdserver: too busy.'
     expect([wordedIn(undefined, sent), wordedIn(de, { ...sent, code: 'later.release' })]).toEqual([
       english,
@@ -92,12 +92,12 @@ describe('a message of the core', () => {
     ])
   })
 
-  it('stays as it is without a code, even if it reads like one that has', () => {
+  it('is left unchanged if it has no code, even if it matches a coded message', () => {
     expect(wordedIn(de, 'The task was cancelled.')).toBe('The task was cancelled.')
   })
 })
 
-it('pretends texts that are 40 % longer, with the same keys', () => {
+it('pseudo-localises strings to be 40 % longer, keeping the same keys', () => {
   const { counterText, commonText } = pretended(en)
   expect([counterText.tickets(12), commonText.keyCaps.Ctrl]).toEqual(['12 tickets lön', 'Ctrl'])
 })

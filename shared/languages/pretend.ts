@@ -3,10 +3,13 @@ import type { Catalogue } from '.'
 const growth = 0.4
 const filler = ' löng'
 
-/** The names of keys, and groups that hold no words for people. */
+/** Keyboard key names, and groups with no user-facing text. */
 const untouched = /^(format|typedWords|keyCaps|inSentence|dayPattern|example|word|product\w*)$|[kK]eys?$/
 
-/** A pretend language whose texts are 40 % longer than those of `model`. It shows what a real language would cut off. */
+/**
+ * A pseudo-language whose strings are 40 % longer than those of `model`. It reveals where a real translation would be cut
+ * off.
+ */
 export const pretended = <Words extends Partial<Catalogue>>(model: Words): Words => longer(model) as Words
 
 function longer(words: unknown): unknown {

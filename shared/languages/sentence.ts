@@ -1,7 +1,7 @@
 import type { Worded } from '../base/message'
 import type { RefusalCode, RefusalData } from '../contract/refusals'
 
-/** What happened, and what the person in front of the screen can do now. */
+/** What happened, and what the user can do next. */
 export interface Sentence {
   what: string
   next: string

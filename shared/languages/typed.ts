@@ -1,12 +1,12 @@
 import type { Catalogue } from '.'
 
-/** Each day in January 2023 from the first is another weekday, and 32 days on is another month. */
+/** From 1 January 2023, a step of 1 day cycles through the weekdays and a step of 32 days through the months. */
 const sampleDays = (n: number, step: number) =>
   Array.from({ length: n }, (_, at) => Date.UTC(2023, 0, 1 + at * step))
 
 /**
- * Makes a function that puts the words of a typed date or seat into English, which the parsers read: `Sa. 26. Dez.` becomes
- * `sat 26. dec`. Other words stay.
+ * Returns a function that translates a typed date or seat into English for the parsers, so `Sa. 26. Dez.` becomes `sat
+ * 26. dec`. Other words are left unchanged.
  */
 export function toEnglishFrom({
   format,

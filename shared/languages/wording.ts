@@ -1,6 +1,6 @@
 import type { Coded, Message } from '../base/message'
 
-/** A text, or a function that makes one from data. */
+/** A string, or a function that builds one from data. */
 export type TextTemplate = string | ((...data: never[]) => string)
 
 export const isCoded = (value: unknown): value is Coded => typeof Object(value).english === 'string'
@@ -8,7 +8,7 @@ export const isCoded = (value: unknown): value is Coded => typeof Object(value).
 export const textOf = (words: TextTemplate, data: readonly unknown[]): string =>
   typeof words === 'string' ? words : words(...(data as never[]))
 
-/** A message in the language of `catalogue`; in English if there is none, or if it lacks the code. */
+/** A message in the language of `catalogue`. Falls back to English if there is no catalogue or it lacks the code. */
 export function wordedIn(
   catalogue: { messages?: Record<string, Record<string, TextTemplate>> } | undefined,
   message: Message,

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id } from '../base/ids'
 import { instant } from '../events/event'
 
-/** From the lowest to the highest. */
+/** In ascending order of severity. */
 export const logLevel = z.enum(['info', 'warn', 'error'])
 export type LogLevel = z.infer<typeof logLevel>
 
@@ -10,22 +10,22 @@ export type LogLevel = z.infer<typeof logLevel>
 export const logLinesAtMost = 300
 
 export const logFilter = z.object({
-  /** Absent: all tills. */
+  /** Omit to include all tills. */
   terminalId: id.optional(),
-  /** The lowest level. */
+  /** The minimum level. */
   level: logLevel,
-  /** Each of its words is somewhere in the line. */
+  /** A line matches if it contains all of these words. */
   text: z.string().max(200),
 })
 export type LogFilter = z.infer<typeof logFilter>
 
-/** What leaves a till of one line of its log. */
+/** The parts of a log line that a till shares. */
 export const logLine = z.looseObject({
   at: instant,
   level: logLevel,
   action: z.string(),
   message: z.string(),
-  /** The error's message, and the ids of what the line is about. */
+  /** The error message, and the ids of the records that the line refers to. */
   detail: z.string(),
 })
 export type LogLine = z.infer<typeof logLine>

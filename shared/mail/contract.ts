@@ -13,16 +13,16 @@ export type MailName = z.infer<typeof mailName>
 const mailRow = mailProgress.extend({
   ...mailName.shape,
   kind: z.string(),
-  /** Absent once the message is forgotten, and for a reader who has none. */
+  /** Absent once the message has been purged, or if the recipient has no address. */
   address: z.string().optional(),
   name: z.string().optional(),
-  /** When a message that has failed is tried again. */
+  /** When a failed message will be retried. */
   nextTryAt: instant.optional(),
   order: z.looseObject({ orderId: id, number: z.string() }).optional(),
 })
 export type MailRow = z.infer<typeof mailRow>
 
-/** `count` includes the messages that are too many to list. */
+/** `count` includes messages beyond the list's limit. */
 const mailList = z.looseObject({
   hasServer: z.boolean(),
   messages: z.array(mailRow),
@@ -33,7 +33,7 @@ export type MailList = z.infer<typeof mailList>
 
 const mailSettings = z.looseObject({
   server: mailServer.nullable(),
-  /** The tills that have the password. Absent where there is none, or while all tills share it. */
+  /** The tills that have the password. Absent if there is no password, or if all tills share it. */
   passwordAt: z.array(id).optional(),
   publicAddress: z.string().optional(),
 })
@@ -44,20 +44,20 @@ const changesMessage = writes('cashier').input(mailName).output(nothing).errors(
 /** Email through the venue's own server. */
 export const mailContract = {
   /**
-   * Queues an order's tickets, receipt and invoice. Without `address`, they go where they went last, or else to the
-   * buyer. Nothing is queued while a message for the same address still waits.
+   * Queues an order's tickets, receipt and invoice. Without `address`, uses the last address they were sent to, or else
+   * the buyer's. Nothing is queued while a message to the same address is pending.
    */
   send: writes('cashier')
     .input(z.strictObject({ operationId: id, orderId: id, address: mailAddress.optional() }))
     .output(nothing)
     .errors(refusing('NOT_FOUND', 'ORDER_IS', 'NO_MAIL_ADDRESS')),
-  /** The messages of an order, the newest first, live. */
+  /** A live list of an order's messages, newest first. */
   ofOrder: reads('cashier')
     .input(z.strictObject({ orderId: id }))
     .output(eventIterator(mailList)),
-  /** The messages that need a look, and then those that wait, live. */
+  /** A live list of the messages that need attention, followed by the pending ones. */
   outbox: reads('manager').input(z.strictObject({})).output(eventIterator(mailList)),
-  /** A message's words, for printing. Absent where it has nothing to say any more. */
+  /** A message's content, for printing. Absent if the message no longer has any content. */
   letter: reads('manager')
     .input(mailName)
     .output(
@@ -66,20 +66,20 @@ export const mailContract = {
       }),
     )
     .errors(refusing('NOT_FOUND')),
-  /** Sends an uncertain message again, or one that has failed now. Any other stays as it is. */
+  /** Resends an uncertain message, or retries a failed one now. Has no effect on other messages. */
   again: changesMessage,
-  /** Tries now all that wait, and sends again all that were not delivered and not dealt with. */
+  /** Retries all pending messages now, and resends all undelivered ones that are unresolved. */
   allAgain: writes('manager')
     .input(z.strictObject({ withUncertain: z.boolean() }))
     .output(nothing)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Withdraws a message that waits, or says that its problem was dealt with. */
+  /** Withdraws a pending message, or marks its problem as resolved. */
   settle: changesMessage,
 
   server: reads('admin').input(z.strictObject({})).output(mailSettings),
   /**
-   * `null` removes the server. Without `password` the saved one stays, if it was for the same server. With `null` as the
-   * password, this till forgets its own.
+   * `null` removes the server. If `password` is omitted, the saved one is kept, provided it was for the same server. A
+   * `null` password deletes this till's copy.
    */
   setServer: writes('admin')
     .input(
@@ -95,7 +95,7 @@ export const mailContract = {
     .input(z.strictObject({ url: publicAddress.nullable() }))
     .output(nothing)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Sends a test message past the queue, and reads the mailbox. The answer has what went wrong with each. */
+  /** Sends a test message, bypassing the queue, and reads the mailbox. Returns any problem with either step. */
   test: reads('admin')
     .input(z.strictObject({ address: mailAddress }))
     .output(z.looseObject({ sending: mailProblem.optional(), mailbox: mailProblem.optional() }))

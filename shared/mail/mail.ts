@@ -7,19 +7,19 @@ import { keptLines } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
 
 /**
- * - `waiting`: it has certainly not gone out, and will be tried;
- * - `sending`: a till is handing it over to the server;
- * - `sent`: the server has taken it;
- * - `uncertain`: the server may have taken it. Only a person sends it again;
- * - `bounced`: the server refused it, or it came back later;
+ * - `waiting`: definitely not sent yet, and queued for an attempt;
+ * - `sending`: a till is submitting it to the server;
+ * - `sent`: the server has accepted it;
+ * - `uncertain`: the server may have accepted it, so it is only resent manually;
+ * - `bounced`: the server rejected it, or it bounced later;
  * - `dropped`: it will not be sent.
  */
 export const mailState = z.enum(['waiting', 'sending', 'sent', 'uncertain', 'bounced', 'dropped', 'other'])
 export type MailState = z.infer<typeof mailState>
 
 /**
- * Why a message has not arrived, or why a server cannot be used. Release 0.10.0 knows neither `app-password`,
- * `no-passwords`, `limit` nor `no-till`, so no stored message has them.
+ * Why a message was not delivered, or why a server cannot be used. Release 0.10.0 does not recognise `app-password`,
+ * `no-passwords`, `limit` or `no-till`, so these are never stored on a message.
  */
 export const mailCause = z.enum([
   'unknown-host',
@@ -47,24 +47,24 @@ export const mailCause = z.enum([
 ])
 export type MailCause = z.infer<typeof mailCause>
 
-/** `answer`: the words of the server or of the operating system. */
+/** `answer` is the response from the server or the operating system. */
 export const mailProblem = z.looseObject({ cause: mailCause, answer: z.string().max(500).optional() })
 export type MailProblem = z.infer<typeof mailProblem>
 
-/** Why all messages wait, and when a till tries again. */
+/** Why all sending is paused, and when a till will retry. */
 export const mailStop = mailProblem.extend({ tryAt: instant.optional() })
 export type MailStop = z.infer<typeof mailStop>
 
-/** What has become of a message. */
+/** A message's delivery status. */
 export const mailProgress = z.looseObject({
   state: mailState,
   queuedAt: instant,
-  /** When it got its state. */
+  /** When the state last changed. */
   changedAt: instant,
-  /** How often a till has begun to send it. */
+  /** The number of send attempts started. */
   tries: z.number().int().min(0),
   problem: mailProblem.optional(),
-  /** Somebody has dealt with its problem. */
+  /** The problem has been marked as resolved. */
   isSettled: z.boolean().optional(),
 })
 
@@ -96,23 +96,26 @@ export type MailHost = z.infer<typeof mailHost>
 export const mailServer = mailHost.extend({
   user: z.string().trim().min(1).max(254).optional(),
   sender: mailAddress,
-  /** How many messages the provider takes in 24 hours. */
+  /** How many messages the provider accepts in 24 hours. */
   perDay: z.number().int().min(1).max(1_000_000).optional(),
-  /** A certificate to trust (PEM), for a server that has signed its own. */
+  /** A certificate to trust (PEM), for a server with a self-signed certificate. */
   certificate: z.string().max(20_000).optional(),
-  /** The sender's mailbox, where messages come back. It takes the same user and password. */
+  /** The sender's mailbox, which receives bounces. It uses the same user and password. */
   mailbox: mailHost.optional(),
 })
 export type MailServer = z.infer<typeof mailServer>
 
-/** Where guests reach the kiosk from the internet. The result has no closing slash. */
+/** The kiosk's public internet address, normalised without a trailing slash. */
 export const publicAddress = z
   .url({ normalize: true })
   .max(200)
   .overwrite(url => url.replace(/\/+$/, ''))
   .regex(/^https?:\/\/[^\s@?#]+$/)
 
-/** Whether the saved password still holds. It is never sent to another server, or less safely, than it was typed for. */
+/**
+ * Whether the saved password can be reused. It is never sent to a different server, or over a less secure connection than
+ * it was entered for.
+ */
 export function keepsPassword(before: MailServer | undefined, after: MailServer): boolean {
   const isSame = (a?: MailHost, b?: MailHost) =>
     a?.host === b?.host && a?.port === b?.port && a?.encryption === b?.encryption
@@ -124,7 +127,7 @@ export function keepsPassword(before: MailServer | undefined, after: MailServer)
   )
 }
 
-/** The documents that a message about this order carries. A reservation's receipt says what is reserved. */
+/** The documents attached to a message about this order. A reservation's receipt lists what is reserved. */
 export function mailedPapers(order: Order): ('tickets' | 'receipt' | 'invoice')[] {
   const hasTickets = hasValidTickets(order) && (keptLines(order).length > 0 || hasPrintedGift(order))
   const isReserved = order.status === 'reserved' && !order.invoice

@@ -13,7 +13,7 @@ const toPlan = z.strictObject({ plan: z.strictObject(planVersionId.shape) })
 const ofEvent = z.strictObject({ eventId: id })
 const slot = z.strictObject({ areaId: id, slot: namedPlace.shape.slot })
 
-/** For each party, the new seat of each of its guests. */
+/** For each party, the new seat of each member. */
 const choices = z
   .array(z.strictObject({ partyId: z.string().max(300_000), seats: z.array(slot).max(2_000) }))
   .max(10_000)
@@ -21,7 +21,7 @@ export type MoveChoices = z.infer<typeof choices>
 
 const performance = z.looseObject({ eventId: z.string(), name: z.string(), start: z.string() })
 
-/** Whose tickets they are, as far as the order knows. */
+/** The owner of the tickets, as recorded on the order. */
 const owner = z.looseObject({
   orderId: z.string(),
   number: z.string(),
@@ -34,14 +34,14 @@ export type TicketOwner = z.infer<typeof owner>
 /** What a move would change. */
 const effects = z.looseObject({
   seats: z.looseObject({ stay: z.number(), vanish: z.number(), added: z.number() }),
-  /** Sold and reserved tickets that stay as they are, that keep their seat under other words, and that lose it. */
+  /** Counts of sold and reserved tickets that are unchanged, keep their seat under a new label, or lose their seat. */
   tickets: z.looseObject({ stay: z.number(), relabelled: z.number(), displaced: z.number() }),
   blocks: z.looseObject({ lifted: z.number(), added: z.number() }),
   /** Standing areas with their capacity before and after; 0 where there is no such area. */
   standing: z.array(z.looseObject({ name: z.string(), from: z.number(), to: z.number() })),
-  /** The names of the zones and standing areas that no ticket type would sell. */
+  /** The names of the zones and standing areas that no ticket type would cover. */
   unsold: z.array(z.string()),
-  /** What keeps the performance from moving now. */
+  /** Anything that currently prevents the move. */
   obstacles: z.array(obstacle),
 })
 export type MoveEffects = z.infer<typeof effects>
@@ -54,7 +54,7 @@ const party = z.looseObject({
   partyId: z.string(),
   owner,
   seats: z.array(namedPlace),
-  /** How many of the guests need a wheelchair place. */
+  /** How many members need a wheelchair space. */
   wheelchairs: z.number(),
   proposals: z.array(proposal),
   chosen: z.number(),
@@ -71,7 +71,7 @@ export type MoveCandidate = z.infer<typeof candidate>
 const drawnSection = z.looseObject({ areaId: z.string(), sectionJson: z.string() })
 const drawing = z.looseObject({
   sections: z.array(drawnSection.extend({ taken: z.array(z.number()) })),
-  /** The old sections, each with only the seats that vanish. */
+  /** The old sections, each with only the seats being removed. */
   vanishing: z.array(drawnSection),
   stages: z.array(stage),
   fixtures: z.array(fixture),
@@ -79,10 +79,10 @@ const drawing = z.looseObject({
 })
 export type MoveDrawing = z.infer<typeof drawing>
 
-/** The guests of one order who were moved. `isOwed`: the guest's valid ticket still shows `from`. */
+/** The customers on one order who were moved. `isOwed` means that their valid ticket still shows `from`. */
 const movedGuests = z.looseObject({
   owner,
-  /** The id for the step that prints their new tickets, the same at every till. */
+  /** The id of the step that prints their new tickets. It is the same at every till. */
   printId: z.string(),
   tickets: z.array(
     z.looseObject({
@@ -99,7 +99,7 @@ const notFound = refusing('NOT_FOUND')
 
 /** Moving performances to another version of a plan, or to another layout. */
 export const movesContract = {
-  /** The coming performances that could move to a plan, and those on it whose guests still need new tickets. */
+  /** The upcoming performances that could move to a plan, and those already on it whose customers still need new tickets. */
   candidates: reads('manager')
     .input(toPlan)
     .output(
@@ -109,25 +109,25 @@ export const movesContract = {
       }),
     )
     .errors(notFound),
-  /** What a move would change, with proposals for every party. Keeps those of `choices` that are still free. */
+  /** Previews a move, with proposals for every party. Keeps any `choices` that are still available. */
   preview: reads('manager')
     .input(toPlan.extend({ eventId: id, choices }))
     .output(preview)
     .errors({ ...notFound, ...refusing('UPDATE_NEEDED') }),
-  /** The seats of both plans, for a map. */
+  /** The seats of both plans, for display. */
   drawing: reads('manager').input(toPlan.extend(ofEvent.shape)).output(drawing).errors(notFound),
-  /** Moves the performance and its guests. Sent again with its `operationId`, it is the same move. */
+  /** Moves the performance and its customers. Idempotent for the same `operationId`. */
   move: writes('manager')
     .input(toPlan.extend({ operationId: id, eventId: id, choices }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'NOT_MOVED', 'EDITED_MEANWHILE')),
-  /** A performance with its plan, and everybody whom a move gave other tickets. */
+  /** A performance with its plan, and all customers whose tickets were changed by a move. */
   guests: reads('manager')
     .input(ofEvent)
     .output(
       performance.extend({
         plan: planVersionId.optional(),
-        /** A till is still giving the parties their new seats. */
+        /** A till is still assigning the parties their new seats. */
         isMoving: z.boolean(),
         guests: z.array(movedGuests),
       }),

@@ -3,11 +3,11 @@ import { isSamePlace, keptLines } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
 
 /*
- * Moving a performance to another plan changes a ticket's seat but not its issue. So the paper that a guest has at home
- * stays valid until the ticket is printed again, which raises the issue.
+ * Moving a performance to another plan changes a ticket's seat but not its issue number. The customer's printed ticket
+ * therefore stays valid until it is reprinted, which increments the issue number.
  */
 
-/** The ticket on the place `from` gets the place and the words of `to`. */
+/** The ticket for `from` takes the place and labels of `to`. */
 export interface Reseating {
   from: Place
   to: Pick<TicketLine, 'areaId' | 'slot' | 'areaName' | 'placeLabel' | 'seatKind' | 'door' | 'viewNote'>
@@ -16,10 +16,10 @@ export interface Reseating {
 const wordsOnTicket = ['areaName', 'placeLabel', 'seatKind', 'door', 'viewNote'] as const
 type PrintedTicketFields = Pick<TicketLine, (typeof wordsOnTicket)[number]>
 
-/** Whether two tickets say the same about their place. */
+/** Whether two tickets describe their place in the same way. */
 export const saySame = (a: PrintedTicketFields, b: PrintedTicketFields): boolean => wordsOnTicket.every(word => a[word] === b[word])
 
-/** The order with some of its tickets on other seats. What was paid for each ticket stays. */
+/** The order with some tickets moved to other seats. The price paid for each ticket is unchanged. */
 export function withSeatsMoved(order: Order, operationId: string, changes: readonly Reseating[]): Order {
   const lines = [...order.lines]
   const exchanges = order.exchanges?.map(exchange => ({ ...exchange, to: [...exchange.to] }))
@@ -28,12 +28,12 @@ export function withSeatsMoved(order: Order, operationId: string, changes: reado
     const line = lines[at]
     if (!line) throw new Error(`order ${order.number} has no ticket for ${from.areaId} ${from.slot}`)
     const moved = { ...line, ...to }
-    // If the order gave this place back before, the later of its two lines is the valid one.
+    // If the order returned this place earlier, the later of its two lines is the valid one.
     if (lines.slice(at + 1).some(other => isSamePlace(other, moved))) {
       lines.splice(at, 1)
       lines.push(moved)
     } else lines[at] = moved
-    // Reports find the tickets that an exchange brought by their places.
+    // Reports identify the tickets added by an exchange by their places.
     const brought = exchanges?.findLast(exchange => exchange.to.some(place => isSamePlace(place, from)))?.to
     brought?.splice(
       brought.findIndex(place => isSamePlace(place, from)),
@@ -57,7 +57,7 @@ export function namedPlaceOf({ areaId, slot, areaName, placeLabel, door }: Ticke
   return { areaId, slot, areaName, placeLabel, ...(door && { door }) }
 }
 
-/** The moves that brought a ticket to its seat, the earliest first. */
+/** The moves that led to a ticket's current seat, earliest first. */
 export function movesOf({ moves = [] }: Pick<Order, 'moves'>, line: TicketLine): MovedSeat[] {
   const way: MovedSeat[] = []
   for (const { eventId, seats } of moves.toReversed()) {
@@ -68,7 +68,7 @@ export function movesOf({ moves = [] }: Pick<Order, 'moves'>, line: TicketLine):
   return way
 }
 
-/** Where the order's ticket for `place` is now: on that place, unless a move took it elsewhere. */
+/** The current place of the order's ticket for `place`, allowing for any moves. */
 export function placeNow(order: Order, place: Place): Place {
   if (!order.moves) return place
   const kept = keptLines(order)
@@ -77,22 +77,22 @@ export function placeNow(order: Order, place: Place): Place {
   return kept.some(line => isSamePlace(line, place)) ? place : (kept.find(cameFromHere) ?? place)
 }
 
-/** The seat on the guest's valid paper, if that paper is older than a move and says something else than `line`. */
+/** The seat shown on the customer's valid printed ticket, if it was printed before a move and differs from `line`. */
 export function seatOnPaper(order: Pick<Order, 'moves'>, line: TicketLine): NamedPlace | undefined {
   const moves = movesOf(order, line).filter(({ issue }) => issue === (line.issue ?? 1))
   const from = moves[0]?.from
   const isSame = (a: NamedPlace, b: NamedPlace) => isSameSeat(a, b) && saySame(a, b)
-  // A move does not record the view. One that changed nothing else has changed the view.
+  // Moves do not record the view, so a move that changed nothing else must have changed the view.
   const hasLostView = line.seatKind === 'restricted-view' && moves.some(move => isSame(move.from, move.to))
   return from && isSame(from, namedPlaceOf(line)) && !hasLostView ? undefined : from
 }
 
-/** What a scanned ticket of an order is worth now. `was`: the seat that it shows, if the guest was moved since. */
+/** The current validity of a scanned ticket. `was` is the seat printed on it, if the customer has since been moved. */
 export type ScannedTicket =
   | { is: 'valid' | 'replaced'; line: TicketLine; was: NamedPlace | undefined }
   | { is: 'given-up' }
 
-/** @param lines the tickets that count */
+/** @param lines the tickets to match against */
 export function scannedPaper(
   order: Order,
   { place, issue }: { place: Place; issue: number },
@@ -106,7 +106,7 @@ export function scannedPaper(
     )?.from
     if (!earlier && !isSameSeat(line, place)) return []
     const isValid = (line.issue ?? 1) === issue
-    // One guest of an order may have been moved to the seat that another one's paper still shows.
+    // One customer on an order may have been moved to a seat that is still printed on another's ticket.
     const likelihood = 2 * Number(isValid) + Number(isSameSeat(onPaper ?? line, place))
     return [{ line, isValid, likelihood, was: isValid && !onPaper ? undefined : earlier }]
   })

@@ -3,31 +3,31 @@ import { groupsOf, type SeatedParty, stretchesOf } from './parties'
 import { type EventSeat, isWheelchair, type Slot } from './seating'
 import { leastDistance, middleOf, type SeatStretch } from './stretches'
 
-/** New seats for a party, one for each of its seats and in their order. A guest who stays keeps their own. */
+/** New seats for a party, one per old seat and in the same order. Members who do not move keep their seats. */
 export interface Proposal {
   seats: readonly EventSeat[]
-  /** Everybody gets a seat of their zone and kind. */
+  /** Everyone gets a seat of the same zone and kind as before. */
   isEqual: boolean
-  /** They sit as closely together as before. */
+  /** The party sits as close together as before. */
   isTogether: boolean
-  /** How far the party moves, in seat widths, and a little more for each guest who could have stayed. */
+  /** How far the party moves, in seat widths, plus a small penalty for each member who could have stayed. */
   cost: number
 }
 
 export interface NearestSeatSearch {
   party: SeatedParty
-  /** The stretches of the venue, the nearest to the party first. */
+  /** The auditorium's stretches, nearest to the party first. */
   stretches: readonly SeatStretch[]
   isFree(seat: EventSeat): boolean
   equalOnly: boolean
 }
 
-/** Giving up a seat that stays is as bad as moving this many seat widths. */
+/** The cost, in seat widths, of giving up a seat that could be kept. */
 const leavingCost = 2
 
 const isSame = (a: Slot, b: Slot) => a.slot === b.slot && a.areaId === b.areaId
 
-/** A restricted view may become a free one, and anybody may accompany a wheelchair user of their party. */
+/** A restricted view may be upgraded to a clear one, and anyone may accompany a wheelchair user in their party. */
 function isEqual({ seat: old }: EventSeat, { seat }: EventSeat): boolean {
   const isBetter = old.kind === 'restricted-view' && seat.kind === 'seat'
   return seat.zone === old.zone && (seat.kind === old.kind || seat.kind === 'companion' || isBetter)
@@ -36,11 +36,11 @@ function isEqual({ seat: old }: EventSeat, { seat }: EventSeat): boolean {
 const suits = (old: EventSeat, seat: EventSeat, equalOnly: boolean) =>
   isWheelchair(old) === isWheelchair(seat) && (!equalOnly || isEqual(old, seat))
 
-/** A companion seat is given only together with its wheelchair place. */
+/** A companion seat is only assigned together with its wheelchair space. */
 const mayJoin = ({ areaId, seat }: EventSeat, others: readonly EventSeat[]) =>
   seat.kind !== 'companion' || others.some(one => one.areaId === areaId && one.slot === seat.companionOf)
 
-/** Judges new seats for a party. */
+/** Scores a set of new seats for a party. */
 export function proposalOf(party: SeatedParty, seats: readonly EventSeat[]): Proposal {
   const isKept = (seat: EventSeat) => party.staying.includes(seat)
   const leaving = party.staying.filter(seat => !seats.includes(seat)).length
@@ -52,7 +52,7 @@ export function proposalOf(party: SeatedParty, seats: readonly EventSeat[]): Pro
   }
 }
 
-/** The nearest seats side by side. They may include seats that the party has already. */
+/** The nearest seats side by side, which may include seats that the party already has. */
 export function nearestRow({ party, stretches, isFree, equalOnly }: NearestSeatSearch): Proposal | undefined {
   const size = party.seats.length
   const from = middleOf(party.seats)
@@ -75,7 +75,7 @@ export function nearestRow({ party, stretches, isFree, equalOnly }: NearestSeatS
   return best
 }
 
-/** Gives each guest one seat of `row`; undefined if somebody finds none that suits them. */
+/** Assigns each member a seat from `row`. Returns undefined if any member has no suitable seat. */
 function sharedOut(party: SeatedParty, row: readonly EventSeat[], equalOnly: boolean): EventSeat[] | undefined {
   if (!row.every(seat => mayJoin(seat, row))) return undefined
   const open = row.filter(seat => !party.staying.includes(seat))
@@ -92,7 +92,7 @@ function sharedOut(party: SeatedParty, row: readonly EventSeat[], equalOnly: boo
   return seats.every(seat => seat !== undefined) ? seats : undefined
 }
 
-/** Those who can stay do. The others get the free seats nearest to them, wherever those are. */
+/** Members keep their seats where possible. The others get the nearest available seats, wherever those are. */
 export function nearestSeats(search: NearestSeatSearch): Proposal | undefined {
   const { party, isFree, equalOnly } = search
   const seats = party.seats.map(old => party.staying.find(seat => isSame(seat, old)))
@@ -100,7 +100,7 @@ export function nearestSeats(search: NearestSeatSearch): Proposal | undefined {
   const isGiven = new Set(given)
   const isOpen = (seat: EventSeat) =>
     !isGiven.has(seat) && isFree(seat) && !seat.sameSpot.some(spot => given.some(one => isSame(one, spot)))
-  // A stretch without an open seat is not searched again: a large group would pass it for every guest.
+  // Drop stretches with no open seats, so that a large group does not rescan them for every member.
   const open = new Set(search.stretches)
   const wheelchairsFirst = [...party.seats.entries()].sort(
     ([, a], [, b]) => Number(isWheelchair(b)) - Number(isWheelchair(a)),

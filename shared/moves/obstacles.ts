@@ -1,14 +1,15 @@
 import { z } from 'zod'
 
 /**
- * What keeps a performance from moving to a plan. `count` is a number of places, and `names` says whose or which:
- * - `held`: places that would change are in the baskets of these tills;
- * - `missing-sale`: places that would change are kept for a sale that the cluster has lost;
+ * Why a performance cannot move to a plan. `count` is the number of places affected, and `names` identifies the tills,
+ * areas or orders:
+ * - `held`: affected places are in baskets at these tills;
+ * - `missing-sale`: affected places are kept for a sale that the cluster has lost;
  * - `standing`: this standing area would have fewer places than are taken;
- * - `no-seats`: no seats are left for the guests of these orders;
- * - `changed`: the parties or their new seats are no longer those that the manager saw;
+ * - `no-seats`: no seats are left for the customers on these orders;
+ * - `changed`: the parties or their new seats have changed since the manager saw them;
  * - `too-many`: more places would change than one step can write;
- * - `moving`: an earlier move is not finished;
+ * - `moving`: an earlier move has not finished;
  * - `cancelled`: the performance is cancelled;
  * - `retired`: the version is no longer published.
  */

@@ -1,16 +1,16 @@
 import { distance } from '../halls/seating-blocks'
 import { type EventSeat, isWheelchair, slotKey } from './seating'
 
-/** Guests of one order who sit together, and of whom at least one loses their seat. */
+/** Customers on one order who sit together, at least one of whom loses their seat. */
 export interface SeatedParty {
   /** Changes when the party's seats do. */
   partyId: string
   orderId: string
   /** Their seats on the old plan. */
   seats: readonly EventSeat[]
-  /** Those of their seats that they could keep, as the new plan has them. */
+  /** The seats that they could keep, as defined on the new plan. */
   staying: readonly EventSeat[]
-  /** Seats that the order had before. It does not get them again, so that its history stays unambiguous. */
+  /** Seats that the order used to have. They are never assigned to it again, so that its history stays unambiguous. */
   had: ReadonlySet<string>
 }
 
@@ -24,7 +24,7 @@ function sitTogether(a: EventSeat, b: EventSeat): boolean {
   return isPair || distance(a.seat, b.seat) < togetherWithin * Math.max(a.pitch, b.pitch)
 }
 
-/** Splits seats into the groups that sit together, each in the order of its rows and from left to right. */
+/** Splits seats into groups that sit together, each sorted by row and then from left to right. */
 export function groupsOf(seats: readonly EventSeat[], areLinked = sitTogether): EventSeat[][] {
   const left = new Set(seats)
   const groups: EventSeat[][] = []
@@ -38,13 +38,13 @@ export function groupsOf(seats: readonly EventSeat[], areLinked = sitTogether): 
   return groups
 }
 
-/** In how many stretches of seats side by side these guests sit. */
+/** The number of separate stretches that these seats form. */
 export const stretchesOf = (seats: readonly EventSeat[]): number =>
   groupsOf(seats, (a, b) => a.row === b.row && sitTogether(a, b)).length
 
 /**
  * The parties among an order's seats.
- * @param kept gives the seat on the new plan if its guest can keep it
+ * @param kept returns the seat on the new plan, if the customer can keep it
  */
 export function partiesOf(
   order: Pick<SeatedParty, 'orderId' | 'seats' | 'had'>,
@@ -58,7 +58,7 @@ export function partiesOf(
   })
 }
 
-/** Those who are hardest to seat come first: wheelchair users, parties with a seat to stay beside, large parties. */
+/** Sorts the hardest to seat first: wheelchair users, then parties that keep some of their seats, then large parties. */
 export function inSeatingOrder(parties: readonly SeatedParty[]): SeatedParty[] {
   const urgency = ({ seats, staying }: SeatedParty) =>
     2 * Number(seats.some(isWheelchair)) + Math.sign(staying.length)

@@ -7,7 +7,7 @@ import { partiesOf } from './parties'
 import { proposalsFor } from './proposals'
 import { type EventSeat, seatingOf } from './seating'
 
-/** Seats are named by row and number: `23` is row 2, seat 3. That is their slot, too. */
+/** Seats are named by row and number, so `23` is row 2, seat 3. The name is also the slot. */
 type Changes = Record<number, Partial<PlanSeat> | null>
 
 function seating(changes: Changes) {
@@ -47,10 +47,10 @@ const offered = (venue: Parameters<typeof propose>[0]) =>
   propose(venue).map(({ proposals }) => proposals.map(({ seats }) => slots(seats)))
 const chosen = (venue: Parameters<typeof propose>[0]) => propose(venue).map(one => slots(one.chosen?.seats))
 
-describe('a party whose seats vanish', () => {
+describe('a party whose seats are removed', () => {
   const pit = each(row(1), null)
 
-  it('is offered the three nearest seats side by side', () => {
+  it('is offered the three nearest sets of adjacent seats', () => {
     expect(offered({ after: pit, orders: [[11, 12]] })).toEqual([
       [
         [21, 22],
@@ -60,24 +60,24 @@ describe('a party whose seats vanish', () => {
     ])
   })
 
-  it('gets seats of its zone and with a free view, although others are nearer', () => {
+  it('gets seats in its own zone with a clear view, even if others are nearer', () => {
     const both = { ...each(row(2), { zone: 'b' }), ...each(row(3), { kind: 'restricted-view' }) }
     expect(chosen({ both, after: pit, orders: [[13]] })).toEqual([[43]])
   })
 
-  it('keeps the seats that stay if it can close up beside them, and moves whole if it would be split', () => {
+  it('keeps its remaining seats if it can stay together, and otherwise moves as a whole', () => {
     const venue = { after: { 11: null }, orders: [[11, 12, 13]] }
     expect(chosen(venue)).toEqual([[14, 12, 13]])
     expect(chosen({ ...venue, taken: [14] })).toEqual([[21, 22, 23]])
   })
 
-  it('leaves other guests of its order alone who sit elsewhere', () => {
+  it('does not affect customers on the same order who sit elsewhere', () => {
     expect(propose({ after: pit, orders: [[11, 45, 46]] }).map(({ party }) => slots(party.seats))).toEqual([
       [11],
     ])
   })
 
-  it('gets a wheelchair place with its companion seat, which nobody else is offered', () => {
+  it('gets a wheelchair space with its companion seat, which is not offered to anyone else', () => {
     const pair = (n: number): Changes => ({
       [10 * n + 1]: { kind: 'wheelchair' },
       [10 * n + 2]: { kind: 'companion', companionOf: `s1-${n}-1` },
@@ -87,12 +87,12 @@ describe('a party whose seats vanish', () => {
     expect(offered({ both, after: pit, orders: [[13]] }).flat(2)).not.toContain(22)
   })
 
-  it('is never given a seat that a wheelchair user gets a place instead of', () => {
+  it('is never given a seat that is replaced by an assigned wheelchair space', () => {
     const both: Changes = { 11: { kind: 'wheelchair' }, 21: { kind: 'wheelchair', insteadOf: ['s1-2-2'] } }
     expect(chosen({ both, after: pit, orders: [[12], [11]] })).toEqual([[23], [21]])
   })
 
-  it('is told when it must sit apart, when no equal seat is left, and when none is', () => {
+  it('is flagged if it must sit apart, if no equivalent seats are left, or if no seats are left at all', () => {
     const but = (...free: number[]) => [2, 3, 4].flatMap(row).filter(slot => !free.includes(slot))
     const judged = (both: Changes, taken: number[]) =>
       propose({ both, after: pit, orders: [[11, 12]], taken })[0]
@@ -104,7 +104,7 @@ describe('a party whose seats vanish', () => {
     expect(judged({}, but(21))).toMatchObject({ chosen: undefined, proposals: [] })
   })
 
-  it('does not take the last row from a smaller party if it must sit apart anyway', () => {
+  it('does not take the last adjacent seats from a smaller party if it must sit apart anyway', () => {
     const taken = [23, 24, 25, 26, 32, 34, 36, 41, 43, 45]
     const [, pair] = chosen({
       after: pit,
@@ -117,7 +117,7 @@ describe('a party whose seats vanish', () => {
     expect(pair).toEqual([21, 22])
   })
 
-  it('is split before another party is left without seats', () => {
+  it('is split rather than leaving another party without seats', () => {
     const taken = [13, 14, 15, ...row(2), ...row(3), 43, 44, 45, 46]
     expect(chosen({ after: { 11: null, 16: null }, orders: [[11, 12], [16]], taken })).toEqual([
       [41, 12],
@@ -125,14 +125,14 @@ describe('a party whose seats vanish', () => {
     ])
   })
 
-  it("keeps a manager's choice while its seats are free", () => {
+  it('keeps a manager’s choice while its seats are available', () => {
     const venue = { after: pit, orders: [[11, 12]], chosen: [45, 46] }
     expect(chosen(venue)).toEqual([[45, 46]])
     expect(chosen({ ...venue, taken: [46] })).toEqual([[21, 22]])
   })
 })
 
-it('gives no seat twice, and leaves nobody without one while there are enough', () => {
+it('never assigns a seat twice, and seats everyone if there are enough seats', () => {
   const all = [1, 2, 3, 4].flatMap(row)
   const owners = fc.array(fc.integer({ min: -6, max: 5 }), { minLength: 24, maxLength: 24 })
   fc.assert(

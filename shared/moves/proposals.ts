@@ -6,7 +6,7 @@ import { leastDistance, middleOf, type SeatStretch, stretchesIn } from './stretc
 /** How many proposals a party gets. */
 const proposalsAtMost = 3
 
-/** The new plan, and which of its seats nobody has. */
+/** The new plan and its available seats. */
 export interface MoveDestination {
   seating: EventSeating
   isFree(seat: EventSeat): boolean
@@ -15,20 +15,20 @@ export interface MoveDestination {
 /** The seats that a manager has chosen, by `partyId`. */
 export type ChosenSlots = ReadonlyMap<string, readonly Slot[]>
 
-/** A party's proposals, the best first. Without `chosen`, the venue has no seats left for the party. */
+/** A party's proposals, best first. `chosen` is absent if no seats are left for the party. */
 export interface Proposals {
   party: SeatedParty
   proposals: Proposal[]
   chosen: Proposal | undefined
 }
 
-/** Equal seats together are best. Then come equal seats apart, other seats together, and other seats apart. */
+/** Equivalent seats together rank best, followed by equivalent seats apart, other seats together, and other seats apart. */
 const rankOf = ({ isEqual, isTogether }: Proposal) => (isEqual ? 0 : 2) + (isTogether ? 0 : 1)
 const byMerit = (a: Proposal, b: Proposal) => rankOf(a) - rankOf(b) || a.cost - b.cost
 
 /**
- * Proposes new seats for every party. The chosen proposals never overlap, and each other proposal is free as long as
- * all other parties keep their choice. A choice of the manager stands while its seats are free.
+ * Proposes new seats for every party. The chosen proposals never overlap, and each alternative is available as long as
+ * all other parties keep their choice. A manager's choice is kept while its seats are available.
  */
 export function proposalsFor(parties: readonly SeatedParty[], room: MoveDestination, choices: ChosenSlots): Proposals[] {
   if (parties.length === 0) return []
@@ -36,26 +36,27 @@ export function proposalsFor(parties: readonly SeatedParty[], room: MoveDestinat
   const seatAll = (nobodyLeaves: boolean) => {
     const usher = createUsher(room, stretches, nobodyLeaves)
     for (const party of parties) usher.confirm(party, choices.get(party.partyId))
-    // A party that must sit apart, or in another zone, takes no seats that would suit another party fully.
+    // A party that must sit apart or change zone must not take seats that would be a perfect fit for another party.
     for (const worstRank of [0, 1, 3])
       for (const party of inSeatingOrder(parties)) usher.seat(party, worstRank)
     return usher
   }
   const generous = seatAll(false)
-  // A party that moves whole takes more free seats than it must. If somebody is left without, try without that.
+  // Moving a whole party uses more available seats than necessary. If that leaves anyone without a seat, retry with
+  // customers keeping their seats where they can.
   const frugal = generous.chosen.size < parties.length ? seatAll(true) : generous
   const usher = frugal.chosen.size > generous.chosen.size ? frugal : generous
   return parties.map(party => ({ party, proposals: usher.offer(party), chosen: usher.chosen.get(party) }))
 }
 
-/** The manager's choice for each party; undefined if one is missing, or its seats are not free. */
+/** The manager's choice for each party. Undefined if any choice is missing or its seats are unavailable. */
 export function confirmed(parties: readonly SeatedParty[], room: MoveDestination, choices: ChosenSlots) {
   const usher = createUsher(room, [], false)
   for (const party of parties) usher.confirm(party, choices.get(party.partyId))
   return usher.chosen.size === parties.length ? usher.chosen : undefined
 }
 
-/** Gives seats to one party after another, and remembers which are given. */
+/** Seats parties one at a time, keeping track of the assigned seats. */
 function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], nobodyLeaves: boolean) {
   const chosen = new Map<SeatedParty, Proposal>()
   const givenTo = new Map<EventSeat, SeatedParty>()
@@ -83,7 +84,7 @@ function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], n
   function best(search: NearestSeatSearch): Proposal | undefined {
     const { party, equalOnly } = search
     const row = nobodyLeaves && party.staying.length > 0 ? undefined : nearestRow(search)
-    // Only a party that sat in several rows can do better than in one.
+    // A single row is the best result unless the party used to sit in several rows.
     if (row && equalOnly && stretchesOf(party.seats) === 1) return row
     return [row, nearestSeats(search)].filter(one => one !== undefined).sort(byMerit)[0]
   }
@@ -111,7 +112,7 @@ function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], n
       if (proposal && rankOf(proposal) <= worstRank) give(party, proposal)
     },
 
-    /** The party's choice and the best others, no two with a new seat in common. */
+    /** The party's chosen proposal and the best alternatives. No two of them share a new seat. */
     offer(party: SeatedParty): Proposal[] {
       const choice = chosen.get(party)
       if (!choice) return []
@@ -121,7 +122,7 @@ function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], n
       const isFree = (seat: EventSeat) => !offered.has(seat) && isFreeForIt(seat)
       const search = { party, stretches: nearestFirst(party), isFree }
       while (proposals.length < proposalsAtMost) {
-        // Once the manager has equal seats apart to choose, other seats together are the more useful offer.
+        // Once equivalent seats apart are on offer, other seats together are the more useful alternative.
         const isApartOffered = proposals.some(one => rankOf(one) === 1)
         const equal = best({ ...search, equalOnly: true })
         const other = equal?.isTogether ? undefined : best({ ...search, equalOnly: false })

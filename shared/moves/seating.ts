@@ -11,14 +11,14 @@ export interface Slot {
 export const slotKey = ({ areaId, slot }: Slot): string => `${areaId}:${slot}`
 export const slotOf = ({ areaId, slot }: Slot): Slot => ({ areaId, slot })
 
-/** A section as a performance sells it. */
+/** A section as it is sold for one performance. */
 export interface SeatedArea {
   areaId: string
   name: string
   section: Section
 }
 
-/** A seat with everything that is known about its place. */
+/** A seat with full details of its location. */
 export interface EventSeat extends Slot {
   areaName: string
   row: string
@@ -26,7 +26,10 @@ export interface EventSeat extends Slot {
   isAtTable: boolean
   /** The usual distance between the seats of its row, in seat widths. */
   pitch: number
-  /** The places that cannot be used together with it: a wheelchair place and the seats that it replaces. */
+  /**
+   * The places that cannot be used at the same time as this one. A wheelchair space and the seats it replaces exclude
+   * each other.
+   */
   sameSpot: Slot[]
 }
 
@@ -78,7 +81,7 @@ function seatsBySlot({ areaId, name, section }: SeatedArea): Map<number, EventSe
   return seats
 }
 
-/** Even the armchairs of a box stand no further apart than this, in seat widths. */
+/** The maximum distance between adjacent seats, in seat widths, even for armchairs in a box. */
 const widestPitch = 2.5
 
 function pitchOf(seats: readonly Seat[]): number {
@@ -89,7 +92,7 @@ function pitchOf(seats: readonly Seat[]): number {
 
 export const isWheelchair = ({ seat }: EventSeat): boolean => seat.kind === 'wheelchair'
 
-/** What a ticket says about its seat. */
+/** The seat details printed on a ticket. */
 export function ticketWords({ areaName, row, seat: { label, kind, door, viewNote } }: EventSeat) {
   const seatKind = kind === 'seat' ? undefined : kind
   return { areaName, placeLabel: seatLabel(row, label), seatKind, door, viewNote }

@@ -1,7 +1,7 @@
 import { blocksOf, distance, type Point } from '../halls/seating-blocks'
 import type { EventSeat, EventSeating } from './seating'
 
-/** Seats side by side, and a circle around them that lets a search skip them. */
+/** A run of adjacent seats, with a bounding circle that lets a search skip it. */
 export interface SeatStretch {
   seats: readonly EventSeat[]
   middle: Point
@@ -17,11 +17,11 @@ export function middleOf(seats: readonly EventSeat[]): Point {
   return middle
 }
 
-/** No seat of the stretch is nearer to `point` than this. */
+/** A lower bound on the distance from `point` to any seat in the stretch. */
 export const leastDistance = ({ middle, radius }: SeatStretch, point: Point): number =>
   distance(middle, point) - radius
 
-/** The stretches of a venue. Where a wheelchair place can replace seats, there is one for either arrangement. */
+/** All stretches in the auditorium. Where a wheelchair space can replace seats, there is one stretch for each arrangement. */
 export function stretchesIn(seating: EventSeating): SeatStretch[] {
   return seating.areas.flatMap(({ areaId, section }) => {
     const spares = section.rows.flatMap(row => row.seats.filter(seat => seat.insteadOf))

@@ -5,7 +5,7 @@ import { letterBlock } from '../mail/mail'
 
 export const circularLimits = { subject: 120, text: 4_000 }
 
-/** What a manager writes to all guests of a performance. It is plain text. */
+/** A plain-text message from a manager to all customers of a performance. */
 export const circularWords = z.strictObject({
   subject: z.string().trim().min(1).max(circularLimits.subject),
   text: z.string().trim().min(1).max(circularLimits.text),
@@ -20,13 +20,13 @@ export const circular = z.looseObject({
 })
 export type Circular = z.infer<typeof circular>
 
-/** Whom a circular would reach now, and how it would look. */
+/** Who a circular would reach now, and how it would look. */
 export const readership = z.looseObject({
   event,
   hasServer: z.boolean(),
-  /** How many emails would go out. */
+  /** How many emails would be sent. */
   addresses: z.number(),
-  /** The orders without an address, those with a telephone number first. */
+  /** The orders without an email address, starting with those that have a telephone number. */
   unreached: z.array(
     z.looseObject({
       orderId: id,
@@ -35,9 +35,9 @@ export const readership = z.looseObject({
       phone: z.string().optional(),
     }),
   ),
-  /** The letter without the manager's words: the subject goes before `subject`, and the text into the empty block. */
+  /** The email template. The manager's subject is prepended to `subject`, and their text fills the empty block. */
   blank: z.looseObject({ subject: z.string(), body: z.array(letterBlock) }),
-  /** The newest first. */
+  /** Newest first. */
   earlier: z.array(circular),
 })
 export type Readership = z.infer<typeof readership>

@@ -8,13 +8,13 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { circularWords, readership } from './circular'
 
-/** A notification as its reader sees it. */
+/** A notification as its recipient sees it. */
 export const notification = z.looseObject({
   notificationId: z.string(),
   at: instant,
-  /** The `is` of its news, such as `soon`. Absent for one that an earlier release stored. */
+  /** The `is` value of its news, such as `soon`. Absent if it was stored by an earlier release. */
   kind: z.string().optional(),
-  /** A few words. Present in a list that was asked for in a language. */
+  /** A short title. Only present if the list was requested in a specific language. */
   title: z.string().optional(),
   text: z.string(),
   isRead: z.boolean(),
@@ -23,22 +23,22 @@ export const notification = z.looseObject({
 })
 export type Notification = z.infer<typeof notification>
 
-/** A person's last notifications, the newest first. */
+/** A person's latest notifications, newest first. */
 export const inbox = z.looseObject({ notifications: z.array(notification) })
 export type Inbox = z.infer<typeof inbox>
 
 /** A number of places left. */
 export const placesLimit = z.number().int().min(0).max(1_000_000)
 
-/** A person's wish to hear about an event, and, with a `limit`, to hear when at most so many places are left. */
+/** A subscription to news about an event. With a `limit`, the person is also alerted when that many places or fewer are left. */
 export const subscription = z.looseObject({
   eventId: id,
   name: z.string(),
   start: instant,
   limit: z.number().int().optional(),
-  /** The person has been told that the limit is reached. */
+  /** The person has been notified that the limit was reached. */
   isReached: z.boolean(),
-  /** The event was sold out, and the person hears when places come back. */
+  /** The event sold out, and the person will be notified when places become available again. */
   waitsForPlaces: z.boolean().optional(),
 })
 export type Subscription = z.infer<typeof subscription>
@@ -46,35 +46,35 @@ export type Subscription = z.infer<typeof subscription>
 const ofCustomer = z.strictObject({ username: nameId, eventId: id })
 const nothing = z.looseObject({})
 
-/** The notifications of whoever is signed in, and the customers' subscriptions. */
+/** The signed-in user's notifications, and customers' subscriptions. */
 export const notificationsContract = {
   inbox: reads('cashier').input(z.strictObject({ language })).output(eventIterator(inbox)),
   markRead: writes('cashier')
     .input(z.strictObject({ notificationIds: z.array(z.string().max(400)).max(100) }))
     .output(nothing),
-  /** Where the caller's own notifications go by email. */
+  /** The email address for the caller's own notifications. */
   address: reads('manager').output(z.looseObject({ email: z.string().optional() })),
   setAddress: writes('manager')
     .input(z.strictObject({ email: mailAddress.optional() }))
     .output(nothing)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** A customer's subscriptions to events that are not over, the next event first. */
+  /** A customer's subscriptions to events that have not ended, soonest first. */
   subscriptions: reads('cashier')
     .input(z.strictObject({ username: nameId }))
     .output(
       z.looseObject({
         subscriptions: z.array(subscription),
-        /** For a promoter: whether their sales go to them by email. */
+        /** For a promoter: whether they receive their sales figures by email. */
         getsSales: z.boolean().optional(),
       }),
     ),
-  /** Subscribes a customer, or changes the limit. Asking again changes nothing. */
+  /** Subscribes a customer, or changes the limit. Idempotent. */
   subscribe: writes('cashier')
     .input(ofCustomer.extend({ limit: placesLimit.optional() }))
     .output(subscription)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   unsubscribe: writes('cashier').input(ofCustomer).output(nothing),
-  /** Ends all of a customer's subscriptions, as the link in an email does. */
+  /** Ends all of a customer's subscriptions, like the unsubscribe link in an email. */
   unsubscribeAll: writes('cashier')
     .input(z.strictObject({ username: nameId }))
     .output(nothing),
@@ -87,7 +87,7 @@ export const notificationsContract = {
     .input(z.strictObject({ eventId: id }))
     .output(readership)
     .errors(refusing('NOT_FOUND')),
-  /** Writes to everybody who has tickets for a performance, or had when it was cancelled. Each address gets one email. */
+  /** Emails everyone who has tickets for a performance, or had tickets when it was cancelled. Each address gets one email. */
   writeToGuests: writes('manager')
     .input(circularWords.extend({ operationId: id, eventId: id }))
     .output(nothing)

@@ -7,11 +7,11 @@ import { instant } from '../events/event'
 const places = z.number().int().min(0)
 const event = { eventId: id, name: z.string(), start: instant }
 const order = { ...event, orderId: id, number: z.string() }
-/** `orderIds`: the reader's orders for the event. A subscriber has none. */
+/** `orderIds` lists the recipient's orders for the event. A subscriber has none. */
 const forGuests = { ...event, orderIds: z.array(id).optional() }
 const till = { terminalId: id }
 
-/** What a notification is about. Each language has a sentence for it. It never has a person's name. */
+/** The subject of a notification. Each language has a sentence for it. It never contains a person's name. */
 export const news = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('few-left'), ...event, left: places, limit: places.optional() }),
   z.looseObject({ is: z.literal('places-back'), ...event }),
@@ -22,7 +22,7 @@ export const news = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('reseated'), ...forGuests }),
   z.looseObject({ is: z.literal('cancelled'), ...forGuests }),
   z.looseObject({ is: z.literal('circular'), ...forGuests, circularId: id }),
-  /** With `isDue`, the money has not left the venue yet. */
+  /** With `isDue`, the refund has not been paid out yet. */
   z.looseObject({
     is: z.literal('refunded'),
     orderId: id,
@@ -31,7 +31,7 @@ export const news = z.discriminatedUnion('is', [
     amountMinor,
     currency,
     isDue: z.boolean(),
-    /** The guest has left all of it to the venue. */
+    /** The customer donated the whole refund to the venue. */
     isDonated: z.boolean().optional(),
   }),
   z.looseObject({
@@ -52,10 +52,10 @@ export type NewsOf<Is extends NotificationContent['is']> = Extract<NotificationC
 
 const guestKinds = ['soon', 'rescheduled', 'reseated', 'cancelled', 'circular'] as const
 
-/** News for all who have tickets for an event. */
+/** News for all ticket holders of an event. */
 export type CustomerNotification = NewsOf<(typeof guestKinds)[number]>
 export const isForGuests = (told: NotificationContent): told is CustomerNotification => guestKinds.some(is => is === told.is)
 
-/** The kinds of email that are not about an order. Their reader can stop each kind. */
+/** The kinds of email that are not about an order. Recipients can unsubscribe from each kind. */
 export const mailing = z.enum(['subscriptions', 'staff', 'sales'])
 export type Mailing = z.infer<typeof mailing>

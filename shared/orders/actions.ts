@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { number, text } from '../base/action-fields'
 import { paymentMethod } from './order'
 
-/** The engine adds these to every record about an order. The record that makes the order has no `operationId`. */
+/** The engine adds these to every record about an order. The record that creates the order has no `operationId`. */
 const onOrder = z.object({ number: text, operationId: text, approvedBy: text, alone: text }).partial()
 const money = onOrder.extend({ amountMinor: number, currency: text })
 /** Who reported the outcome of a card payment. */
@@ -62,7 +62,7 @@ export const orderActions = {
   'reservation-expired': letGo,
   'reservation-cancelled': ofCancelledEvent,
   'reservation-lessened': ofCancelledEvent.extend({ totalMinor: number, currency: text }),
-  /** With `steps`, the order was there and lacked that many. */
+  /** If `steps` is set, the order already existed but was missing that many steps. */
   'brought-back': onOrder.extend({ steps: number.optional() }),
   'seats-moved': onOrder.extend({ eventId: text, tickets: number }),
 }

@@ -42,7 +42,7 @@ const lastWord = step.extend({
     .optional(),
 })
 
-/** Sales that were made, and everything that can happen to them after. */
+/** Completed sales, and everything that can happen to them afterwards. */
 export const ordersContract = {
   get: reads('cashier')
     .input(z.strictObject({ orderId: id }))
@@ -50,16 +50,14 @@ export const ordersContract = {
     .errors(refusing('NOT_FOUND')),
   /** Finds orders by typed or scanned text, or lists the latest ones. */
   find: reads('cashier').input(findOrders).output(foundOrders),
-  /** One order with the data for its page, live. Each change, from any till, sends a snapshot. */
+  /** A live view of one order with the data for its page. Every change, from any till, sends a snapshot. */
   view: reads('cashier').input(whichOrder).output(feedOf(orderView, orderView)).errors(refusing('NOT_FOUND')),
 
-  /**
-   * Takes a sale back as if it had not been made: each payment goes back the way it came.
-   */
+  /** Voids a sale as if it had never been made. Each payment is refunded to its original method. */
   void: changes('void').input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW', 'GIFT_SPENT')),
   /**
-   * Gives tickets and money back, all or part. `amountMinor` is for the tickets. `goods` are positions among the order's
-   * goods, whose price goes back besides. Without `to`, each part of the payment goes back the way it came.
+   * Refunds an order in full or in part. `amountMinor` is the amount for the tickets. `goods` are indexes into the
+   * order's goods, whose prices are refunded on top. Without `to`, each part is refunded to its original payment method.
    */
   refund: changes('refund')
     .input(
@@ -74,7 +72,7 @@ export const ordersContract = {
         .refine(back => back.places.length + (back.goods?.length ?? 0) > 0, { path: ['places'] }),
     )
     .errors(refusing('NOT_ITS_TICKETS', 'REFUND_TOO_HIGH', 'GIFT_TOO_LOW', 'GIFT_SPENT')),
-  /** Exchanges tickets for those in a basket. The price difference is paid, or goes back as a refund does. */
+  /** Exchanges tickets for those in a basket. The price difference is either paid or refunded in the usual way. */
   exchange: changes('exchange')
     .input(step.extend({ from: places, basketId: id, payments, to: refundMethod.optional() }))
     .errors(
@@ -93,29 +91,30 @@ export const ordersContract = {
       ),
     ),
   /**
-   * Records a card payment for an exchange's extra cost before the device is asked, so that it survives a crash. The
-   * exchange settles the payment. Otherwise `settlePayment` does, and any amount charged is due back.
-   * `withCash`: the rest will be paid in cash, so a missing shift is refused before the card is charged.
+   * Records a card payment for an exchange's extra cost before the request goes to the device, so that it survives a
+   * crash. The exchange settles the payment. Otherwise `settlePayment` does, and any amount charged becomes a refund due.
+   * `withCash` means the rest will be paid in cash, so the call is refused before the card is charged if no shift is
+   * open.
    */
   askCard: changes('card-asked').input(
     step.extend({ amountMinor: amountMinor.min(1), withCash: z.boolean().optional() }),
   ),
-  /** Two orders change places of the same ticket type. */
+  /** Swaps places of the same ticket type between two orders. */
   swap: changes('swap')
     .input(step.extend({ place, with: z.strictObject({ orderId: id, place }) }))
     .errors(refusing('NOT_ITS_TICKETS', 'LIMIT_EXCEEDED')),
-  /** Books a payment to the method it was really made by. What is due back for it follows. */
+  /** Changes a payment to the method that was actually used. Any refund due for it changes method too. */
   correctPayment: changes('payment-corrected')
     .input(step.extend({ paymentId: id, method: z.enum(['cash', 'card']) }))
     .errors(refusing('TOO_LATE')),
-  /** Corrects the cash that was handed over. The amount paid stays; only the change differs. */
+  /** Corrects the cash tendered. This affects only the change, not the amount paid. */
   correctTendered: changes('tendered-corrected')
     .input(step.extend({ paymentId: id, tenderedMinor: amountMinor, reason }))
     .errors(refusing('TOO_LATE', 'PAYMENT_WRONG')),
 
   /**
-   * Pays the rest of a reserved or invoiced order, and hands it out. If a payment is by card, the order waits for the
-   * device, as after `selling.beginPayment`. `goods` are articles that the customer buys now.
+   * Pays the balance of a reserved or invoiced order and hands it out. With a card payment, the order waits for the
+   * device, as after `selling.beginPayment`. `goods` is merchandise that the customer buys at the same time.
    */
   collect: changes('sale')
     .input(
@@ -126,12 +125,12 @@ export const ordersContract = {
           .min(1)
           .max(goodsLimits.pieces)
           .optional(),
-        /** The guest is not at the window, so the tickets wait among the pick-ups. */
+        /** The customer is not at the counter, so the tickets are kept for collection. */
         isForCollection: z.boolean().optional(),
       }),
     )
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW', 'ARTICLE_CHANGED', 'ONE_CURRENCY', 'INVOICED')),
-  /** Takes a part of what a reserved or invoiced order costs. From then on the reservation does not expire. */
+  /** Takes a part payment for a reserved or invoiced order. After that, the reservation no longer expires. */
   deposit: changes('deposit')
     .input(
       step.extend({
@@ -143,14 +142,14 @@ export const ordersContract = {
     )
     .errors(refusing('DEPOSIT_TOO_HIGH', 'PAYMENT_WRONG', 'GIFT_TOO_LOW')),
   /**
-   * Changes a reservation's tickets: those on `without` go, those of the basket come, and those on `retype.places` get
-   * another price type. Deposits above the new total are due back.
+   * Changes a reservation's tickets: removes those in `without`, adds those in the basket, and changes the price type of
+   * those in `retype.places`. Any deposit above the new total becomes a refund due.
    */
   changeReservation: changes('reservation-changed')
     .input(
       step.extend({
         without: places.optional(),
-        /** The guest no longer wants to give what the reservation has as a donation. */
+        /** Removes the donations from the reservation. */
         withoutDonations: z.boolean().optional(),
         basketId: id.optional(),
         retype: z.strictObject({ places, priceType: id }).optional(),
@@ -171,8 +170,8 @@ export const ordersContract = {
       ),
     ),
   /**
-   * Makes some tickets of a reservation a reservation of their own, `newOrderId`, so that they can be collected apart.
-   * The deposit stays with the others.
+   * Splits some tickets off into a new reservation, `newOrderId`, so that they can be collected separately. The deposit
+   * stays with the original.
    */
   splitReservation: writes('cashier')
     .input(z.strictObject({ orderId: id, newOrderId: id, places }))
@@ -192,26 +191,26 @@ export const ordersContract = {
         'DISK_FAILED',
       ),
     ),
-  /** An empty note removes it. `seen` is the note that the user has changed. */
+  /** An empty note removes the existing one. `seen` is the note as it was before the user edited it. */
   setNote: changes('note-set').input(
     step.extend({ note: z.string().trim().max(500), seen: z.string().max(500) }),
   ),
   extendReservation: changes('reservation-extended')
     .input(step.extend({ until: instant }))
     .errors(refusing('IN_THE_PAST', 'INVOICED')),
-  /** Frees its places. Its deposits are due back. */
+  /** Releases the reservation's places. Any deposits become refunds due. */
   releaseReservation: changes('reservation-let-go').input(step).errors(refusing('INVOICED')),
 
-  /** Releases the places of an unpaid invoice. Its number stays used. */
+  /** Releases the places of an unpaid invoice. Its number is not reused. */
   cancelInvoice: changes('invoice-cancelled').input(step.extend({ reason: reason.unwrap() })),
 
   /**
-   * Records the outcome of the card payment that the order waits for:
-   * - `charged`: the next card is asked, or the order is sold;
-   * - `not-charged`: the order is released, and the money from other cards is due back;
-   * - `refund-due`: the same, but this card was charged too.
-   * An order that was reserved before becomes reserved again. If the device gave no answer, a supervisor (a manager)
-   * checks, and states the outcome and how it is known.
+   * Records the outcome of the order's pending card payment:
+   * - `charged`: the next card payment starts, or the order is sold;
+   * - `not-charged`: the order is released, and payments on other cards become refunds due;
+   * - `refund-due`: the same, but this card was charged too. An order that was previously reserved becomes reserved
+   * again. If the device did not respond, a supervisor (a manager) checks, then records the outcome and the evidence for
+   * it.
    */
   settlePayment: changes('card-charged')
     .input(
@@ -222,15 +221,16 @@ export const ordersContract = {
     )
     .errors(refusing('GIFT_TOO_LOW')),
   /**
-   * Replaces a declined card payment with other payments; the order keeps its places throughout. If one of them is by
-   * card, that card is asked next. The change from cash that waits beside the card is added to the last cash's `tenderedMinor`.
+   * Replaces a declined card payment with other payments. The order keeps its places throughout. If one of them is by
+   * card, that payment starts next. Change owed on cash that was taken alongside the card is added to the `tenderedMinor`
+   * of the last cash payment.
    */
   payInstead: changes('card-replaced')
     .input(step.extend({ paymentId: id, payments: z.array(tender).min(1).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
   /**
-   * Records that the money due back has been paid out: all of it, or `only` the refunds that one step made due to cards.
-   * With `to`, refunds go that way instead of their own. A charge that bought nothing always goes back to its card.
+   * Records that refunds due have been paid out: either all of them, or `only` the card refunds created by one step. `to`
+   * overrides the refund method. A charge that bought nothing is always refunded to its card.
    */
   paidBack: changes('paid-back')
     .input(
@@ -238,7 +238,7 @@ export const ordersContract = {
     )
     .errors(refusing('GIFT_TOO_LOW', 'REFUND_TOO_HIGH')),
 
-  /** Determines for certain whether a step whose answer was lost was carried out. */
+  /** Determines for certain whether a step was carried out after its response was lost. */
   settleStep: writes('cashier')
     .input(step)
     .output(

@@ -1,7 +1,7 @@
 import type { Order, PaymentMethod, Refund } from './order'
 import { countsAsRevenue, stateOf } from './order-states'
 
-/** The deposits that an order has taken and not given back, in minor units. Collecting it does not lower them. */
+/** An order's deposits, net of refunds, in minor units. Collecting the order does not reduce this amount. */
 export function depositedMinor({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number {
   const sumOf = (parts: readonly { isDeposit?: boolean | undefined; amountMinor: number }[]) =>
     parts.reduce((sum, { isDeposit, amountMinor }) => (isDeposit ? sum + amountMinor : sum), 0)
@@ -12,24 +12,27 @@ export function depositedMinor({ payments, refunds }: Pick<Order, 'payments' | '
 export const restMinor = (order: Pick<Order, 'status' | 'totalMinor' | 'payments' | 'refunds'>): number =>
   stateOf(order).owes ? order.totalMinor - depositedMinor(order) : 0
 
-/** When a reservation runs out, or did. One that has a deposit does not. */
+/** When a reservation expires or expired. A reservation with a deposit never expires. */
 export const runsOutAt = (
   order: Pick<Order, 'status' | 'reservedUntil' | 'payments' | 'refunds'>,
 ): string | undefined =>
   order.status === 'reserved' && depositedMinor(order) > 0 ? undefined : order.reservedUntil
 
-/** A change in what the venue holds of one customer's deposits. */
+/** A change in the deposits that the venue holds for one customer. */
 export interface DepositFlow {
-  /** `used`: the order was sold. `returned`: the deposit stops being one. `paid-back`: what was due is paid out. */
+  /**
+   * `used`: the order was sold. `returned`: the amount is no longer held as a deposit. `paid-back`: a refund due was paid
+   * out.
+   */
   kind: 'taken' | 'used' | 'returned' | 'paid-back'
   /** The change in the deposits that the venue holds. */
   heldMinor: number
-  /** As for tickets. Negative: returned, but not yet paid back. Positive: the payment of that debt. */
+  /** As for tickets, a negative amount is a refund that became due, and a positive amount is its payment. */
   dueMinor: number
-  /** How the money moved; absent where none did. What moved is `heldMinor - dueMinor`. */
+  /** The payment method, or absent if no money changed hands. The amount moved is `heldMinor - dueMinor`. */
   method?: PaymentMethod
   at: string
-  /** The step that did it; undefined for the sale itself, as for tickets. */
+  /** The step that caused the flow. As for tickets, undefined for the sale itself. */
   operationId?: string | undefined
 }
 

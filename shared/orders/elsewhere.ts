@@ -1,15 +1,15 @@
 import type { OldTicket } from './old-ticket'
 import type { Order, Payment, PaymentMethod, Refund, TicketLine } from './order'
 
-/* Orders that an import has brought from the venue's earlier system, or from an agency. */
+/* Orders imported from the venue's previous system or from an agency. */
 
-/** Stands for the till in such an order. Its numbers are in no ledger, and may have gaps. */
+/** The placeholder till id for imported orders. Its numbers are not tracked in any terminal's sequences and may have gaps. */
 export const tillElsewhere = 'X00'
 
-/** The `oldPrice` of a ticket whose price has the name that the venue gives it. */
+/** The `oldPrice` of a ticket whose price name matches the venue's own. */
 export const asListed = 'listed'
 
-/** Money that came through no drawer, card terminal or account of a till. */
+/** Payment methods for money that did not pass through a till's drawer, card terminal or account. */
 export const methodsElsewhere = ['before', 'agency'] as const satisfies PaymentMethod[]
 
 export const isElsewhere = ({ method }: { method: string }): boolean =>
@@ -20,11 +20,11 @@ export const wasPaidElsewhere = ({ payments }: Pick<Order, 'payments'>): boolean
 const byAgency = (money: readonly (Payment | Refund)[]): number =>
   money.reduce((all, payment) => all + (payment.method === 'agency' ? payment.amountMinor : 0), 0)
 
-/** What an agency has taken for an order, and has not refunded. */
+/** The amount that an agency has taken for an order, net of its refunds. */
 export const withAgencyMinor = ({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number =>
   byAgency(payments) - byAgency(refunds.filter(refund => refund.status !== 'due'))
 
-/** What an agency has yet to refund, because a performance was called off. */
+/** The refunds that an agency still has to pay for a cancelled performance. */
 export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
   refunds.filter(refund => refund.status === 'due' && refund.method === 'agency')
 
@@ -32,7 +32,10 @@ export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
 export const withoutGaps = (code: string): string =>
   /^\d{1,5}(( \d{2,6})+( \d)?|(-\d{3,6}){2,}(-\d\d?)?)$/.test(code) ? code.replace(/[ -]/g, '') : code
 
-/** The barcodes that a scanned text can stand for, the likeliest first. alf.io prints a signature after the exported id, and a scanner may send UPC as EAN, with a 0 in front. */
+/**
+ * The barcodes that scanned text could represent, most likely first. alf.io prints a signature after the exported id, and
+ * a scanner may send UPC as EAN, with a leading 0.
+ */
 export const oldCodesIn = (scanned: string): string[] => [
   ...new Set([scanned.trim(), withoutGaps(scanned.trim())]),
   ...(/(?<=^0)\d{12}$/.exec(scanned.trim()) ?? []),
@@ -40,13 +43,15 @@ export const oldCodesIn = (scanned: string): string[] => [
   ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
 ]
 
-/** Whether a ticket has no barcode but that of `first`. */
+/** Whether a ticket has no barcode of its own and shares that of `first`. */
 export const isOfParty = (ticket: OldTicket, first: OldTicket): boolean =>
   !ticket.code && ticket.eventId === first.eventId && ticket.partyCode !== undefined && ticket.partyCode === first.code
 
 /**
- * The papers of an imported order. Each stands for a first printing, or for none that holds if its barcode was replaced.
- * @param kept the order's tickets. A party's one barcode stands for another of them once its own has gone back or was printed again
+ * The printed tickets of an imported order. Each represents the first issue, or no valid issue if its barcode was
+ * replaced.
+ * @param kept the order's tickets. A party's shared barcode passes to another of them once its own ticket is returned or
+ * reprinted
  */
 export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: readonly TicketLine[] = []) {
   const { tickets = [] } = elsewhere ?? {}
@@ -69,7 +74,7 @@ export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: reado
   })
 }
 
-/** The tickets that have a scanned barcode. A subscriber's card stands for several. A scanner may get capitals wrong. */
+/** The tickets that match a scanned barcode. A subscriber's card matches several. Scanners may get the letter case wrong. */
 export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
   tickets: readonly Ticket[],
   scanned: string,
@@ -82,7 +87,7 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
   return code ? tickets.filter(ticket => ticket.code === code) : []
 }
 
-/** How due money will go back. Undefined if nobody here knows how it came. */
+/** The method for a refund due. Undefined if the original payment method is unknown. */
 export const dueWay = ({
   method,
   cameBefore,
@@ -91,6 +96,6 @@ export const dueWay = ({
   cameBefore?: boolean | undefined
 }): PaymentMethod | undefined => (cameBefore ? undefined : method)
 
-/** Whether some of these due refunds would go back another way than their money came. */
+/** Whether any of these refunds due would use a different method from the original payment. */
 export const isOtherWay = (due: readonly Refund[], way: PaymentMethod | undefined): boolean =>
   way !== undefined && due.some(refund => (dueWay(refund) ?? way) !== way)

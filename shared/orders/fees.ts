@@ -10,7 +10,10 @@ export function feeOn({ priceMinor, charges }: FeeTicketLine, fees: Fees): numbe
   return fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
 }
 
-/** An order's fees for its current lines. The venue's fee stays even at zero, for the tickets of a later exchange. */
+/**
+ * An order's fees for its current lines. The venue's fee is kept even at zero, so that it applies to tickets from a later
+ * exchange.
+ */
 export function feesOf({ lines, fees }: { lines: readonly FeeTicketLine[]; fees: Fees }): Fees {
   const paying = lines.filter(({ priceMinor }) => priceMinor > 0)
   const count = paying.filter(({ charges }) => !charges).length
@@ -25,7 +28,7 @@ export function feesOf({ lines, fees }: { lines: readonly FeeTicketLine[]; fees:
   return [...ofVenue, ...feesByName(own)]
 }
 
-/** Fees as screens and papers list them: one sum for each name, and none of zero. */
+/** Fees as listed on screens and documents: one total per name, omitting zero totals. */
 export function feesByName(fees: Fees): Fees {
   const sums = new Map<string, Fees[number]>()
   for (const fee of fees)

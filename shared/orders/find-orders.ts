@@ -5,7 +5,7 @@ import { order } from './order'
 import { orderState } from './order-states'
 import { place } from './place'
 
-/** A buyer, as a till names them. */
+/** A buyer, as displayed at a till. */
 export const buyerName = z.looseObject({
   username: z.string(),
   name: z.string(),
@@ -13,11 +13,11 @@ export const buyerName = z.looseObject({
   phone: z.string().optional(),
   language: z.string().optional(),
   accessNeeds: z.string().optional(),
-  /** A member of the staff, who has no customer's page. */
+  /** A staff member, who has no customer page. */
   isStaff: z.boolean().optional(),
-  /** Only in what a search finds. Whoever knows the password sees what is sold to this customer. */
+  /** Only set in search results. Anyone with the password can see this customer's purchases. */
   hasPassword: z.boolean().optional(),
-  /** Only in what a search finds: an address that was registered, and still waits for its code. */
+  /** Only set in search results: a registered address that has not been confirmed with its code yet. */
   unconfirmed: z.object({ email: z.string() }).optional(),
 })
 export type BuyerName = z.infer<typeof buyerName>
@@ -25,7 +25,10 @@ export type BuyerName = z.infer<typeof buyerName>
 /** Which part of an order matched the search. */
 const matched = z.enum(['code', 'number', 'receipt', 'invoice', 'seat', 'buyer', 'recent'])
 
-/** A summary of an order's tickets for one event. `places` are the first few; `tickets` counts all that it keeps. */
+/**
+ * A summary of an order's tickets for one event. `places` lists the first few, and `tickets` counts all that the order
+ * still has.
+ */
 const eventInShort = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -35,7 +38,7 @@ const eventInShort = z.looseObject({
   otherAreas: z.array(z.string()).optional(),
   places: z.array(z.string()),
   tickets: z.number(),
-  /** So many of those are dates of season tickets. */
+  /** How many of those tickets belong to season tickets. */
   ofSeasons: z.number().optional(),
 })
 
@@ -53,12 +56,12 @@ export const orderRow = z.looseObject({
   /** The name on the order, if that is not a registered customer's. */
   customerName: z.string().optional(),
   customerPhone: z.string().optional(),
-  /** It had a customer, who was erased. */
+  /** The order's customer has been erased. */
   isErased: z.boolean().optional(),
-  /** How many articles and gift cards it was made with, and how many of them it still has. */
+  /** The number of merchandise items and gift cards originally sold. `keptGoods` is how many the order still has. */
   goods: z.number().optional(),
   donatedMinor: z.number().optional(),
-  /** The part of `returnedMinor` that the guest has left to the venue. */
+  /** The part of `returnedMinor` that the customer donated to the venue. */
   leftAsDonationMinor: z.number().optional(),
   seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
   keptGoods: z.number().optional(),
@@ -67,7 +70,7 @@ export const orderRow = z.looseObject({
   totalMinor: z.number(),
   /** The money already refunded, and the money still to be refunded. */
   returnedMinor: z.number(),
-  /** Of a reservation: its total without its deposits. */
+  /** For a reservation: the total less deposits. */
   toPayMinor: z.number().optional(),
   dueBackMinor: z.number(),
   currency: z.string(),
@@ -81,15 +84,15 @@ const seatNotSold = z.looseObject({
   eventStart: z.string(),
   placeLabel: z.string(),
   state: z.enum(['free', 'held', 'blocked']),
-  /** It is in this agency's quota. */
+  /** The agency whose allocation includes the seat. */
   agency: z.string().optional(),
 })
 export type SeatNotSold = z.infer<typeof seatNotSold>
 
 /**
- * An order search: by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for any terminal), a buyer's
- * name, email or username, a seat (`Row F 9`, optionally followed by words of the event), a ticket's code or an order's
- * id; or the latest orders. `after` is the previous page's `next`.
+ * Searches orders by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for any terminal), by a buyer's
+ * name, email or username, by seat (`Row F 9`, optionally followed by words from the event name), or by ticket code or
+ * order id. Can also list the latest orders. `after` is the previous page's `next`.
  */
 export const findOrders = z.strictObject({
   of: z.discriminatedUnion('by', [
@@ -106,9 +109,9 @@ export type FindOrders = z.infer<typeof findOrders>
 export const foundOrders = z.looseObject({
   rows: z.array(orderRow),
   notSold: z.array(seatNotSold),
-  /** Matching orders that a restore has lost, and that wait for a decision or were given up. */
+  /** Matching orders that were lost in a restore and are awaiting a decision or were abandoned. */
   missing: z.array(orderRow.pick({ orderId: true, number: true, matched: true })).optional(),
-  /** So many people or purchases match that some were left out. */
+  /** There were too many matching people or purchases, so some were left out. */
   isIncomplete: z.boolean().optional(),
   next: z.string().optional(),
 })
@@ -125,15 +128,15 @@ export const orderView = z.looseObject({
   buyer: buyerName.optional(),
   people: z.record(z.string(), z.string()),
   said: z.record(z.string(), z.record(z.string(), z.unknown())),
-  /** The tickets that have come in at a door, and when each first did. */
+  /** The tickets that have been admitted at a door, each with its first admission time. */
   used: z
     .array(z.looseObject({ placeLabel: z.string(), at: z.string(), place: place.optional() }))
     .optional(),
-  /** The payments that money goes back to. For another date, they are those of the date that was called off. */
+  /** The payments that refunds go to. For an order rebooked to another date, these are the payments for the cancelled date. */
   firstPayments: order.shape.payments.optional(),
-  /** The prices that its ticket types have now. */
+  /** The current prices of the order's ticket types. */
   priceLists: z.array(z.looseObject({ eventId: id, ticketType: id, prices: z.array(price) })).optional(),
-  /** Each step that took tickets because their performance was cancelled or postponed. */
+  /** Each step that removed tickets because their performance was cancelled or postponed. */
   losses: z
     .array(
       performance.extend({
@@ -146,11 +149,14 @@ export const orderView = z.looseObject({
       }),
     )
     .optional(),
-  /** The tickets for an old date that the guest may give up, by their positions among the order's lines. A clash has 0, a reservation none. */
+  /**
+   * The tickets for a postponed date that the customer may return, as indexes into the order's lines. A double sale has
+   * 0, and a reservation has none.
+   */
   postponed: z.array(performance.extend({ lines: z.array(z.number()) })).optional(),
-  /** The performances of its tickets that are over. */
+  /** The order's performances that have already ended. */
   over: z.array(performance).optional(),
-  /** How long after the sale this venue lets it be voided, and a payment be corrected. */
+  /** How long after the sale the venue allows a void or a payment correction. */
   limits: z.looseObject({ voidWithinMs: z.number(), correctWithinMs: z.number() }),
 })
 export type OrderView = z.infer<typeof orderView>

@@ -11,15 +11,15 @@ export const invoiceBuyer = z.looseObject({
   country: z.string().regex(/^[A-Z]{2}$/),
   /** The buyer's VAT number. */
   taxId: z.string().min(1).max(40).optional(),
-  /** The buyer's own reference for the invoice: an order number, a department. */
+  /** The buyer's own reference for the invoice, such as an order number or department. */
   reference: z.string().min(1).max(80).optional(),
 })
 export type InvoiceBuyer = z.infer<typeof invoiceBuyer>
 
 /**
- * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`; only a person can
- * release its places, however overdue it is. The number comes from the issuing terminal (`T03-I000012`) and stays with
- * the order for good.
+ * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`. Its places can only be
+ * released manually, however overdue it is. The number comes from the issuing terminal (`T03-I000012`) and stays with the
+ * order permanently.
  */
 export const invoice = z.looseObject({
   number: z.string().max(40),

@@ -3,7 +3,7 @@ import { invoiceBuyer } from './invoice'
 
 const text = (most: number) => z.string().trim().min(1).max(most)
 
-/** The recipient of an invoice, as a page sends it. */
+/** The recipient of an invoice, as sent by a page. */
 export const invoiceTo = z.strictObject({
   name: text(120),
   street: text(120),

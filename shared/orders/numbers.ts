@@ -1,17 +1,20 @@
-/** The kinds of number that a terminal gives. Each has its own sequence. */
+/** The kinds of number that a terminal issues. Each has its own sequence. */
 export type NumberKind = 'order' | 'receipt' | 'invoice'
 
 const letters: Record<NumberKind, string> = { order: '', receipt: 'R', invoice: 'I' }
 
-/** What stands before the digits, such as `T03-R`. */
+/** The prefix before the digits, such as `T03-R`. */
 export const numberPrefix = (terminalId: string, kind: NumberKind): string => `${terminalId}-${letters[kind]}`
 
-/** A number as it is written: `T03-000123`, `T03-R000123`, `T03-I000012`. */
+/** Formats a number, such as `T03-000123`, `T03-R000123` or `T03-I000012`. */
 export function numberText(terminalId: string, kind: NumberKind, n: number): string {
   return numberPrefix(terminalId, kind) + String(n).padStart(6, '0')
 }
 
-/** Whether somebody typed this number: whole, without its till, or without its zeros. A seat such as `F 12` is none. */
+/**
+ * Whether the typed text matches this number, in full or without its till or leading zeros. A seat such as `F 12` does
+ * not match.
+ */
 export function isTypedNumber(typed: string, number: string): boolean {
   const [, till = '', digits = ''] = /^(?:([a-z]\d+)[ -]+)?(\d+)$/i.exec(typed.trim()) ?? []
   const [ownTill, own] = number.split('-')

@@ -4,36 +4,36 @@ import { amountMinor } from '../base/money'
 import { instant } from '../events/event'
 import { place } from './place'
 
-/** A ticket as another system or seller has listed it. `code` is the barcode on its paper. */
+/** A ticket as listed by another system or seller. `code` is its printed barcode. */
 const oldTicket = place.extend({
   code: z.string().max(400).optional(),
-  /** Its barcode is the only one of its party, so another ticket gets that when this one is cancelled. */
+  /** This is the party's only barcode, so it passes to another ticket if this one is cancelled. */
   isCodeShared: z.boolean().optional(),
-  /** For the others of such a party: that barcode. */
+  /** The shared barcode, set on the party's other tickets. */
   partyCode: z.string().optional(),
-  /** The other system's door has scanned it. */
+  /** The ticket was scanned at the door by the other system. */
   wasScanned: z.boolean().optional(),
   /** The barcodes that a later file has replaced. */
   formerCodes: z.array(z.string()).optional(),
-  /** The start that its paper shows, if its list came only after a postponement. */
+  /** The start time printed on the ticket, if it was imported after a postponement. */
   soldFor: instant.optional(),
   priceName: z.string().optional(),
   priceMinor: amountMinor,
-  /** The package whose season ticket it belongs to. */
+  /** The package, if the ticket is part of a season ticket. */
   season: z.looseObject({ packageId: id, name: z.string() }).optional(),
   isCancelled: z.boolean().optional(),
-  /** Set if it was valid until a later file cancelled it. `reversal` stands for the row with a minus that did. */
+  /** Set if the ticket was valid until a later file cancelled it. `reversal` identifies the negative row responsible. */
   cancelled: z
     .looseObject({
       at: instant,
       wasPaid: z.boolean(),
       placeLabel: z.string().optional(),
       reversal: z.string().optional(),
-      /** No row did: the file lacked it. */
+      /** The ticket was cancelled because it was missing from the file, rather than by a row. */
       wasLeftOut: z.boolean().optional(),
     })
     .optional(),
-  /** It was collected alone, and so is in another order now. */
+  /** The ticket was collected separately, so it now belongs to another order. */
   isSplitOff: z.boolean().optional(),
 })
 export type OldTicket = z.infer<typeof oldTicket>
@@ -45,25 +45,25 @@ const seatWords = z.looseObject({
   eventStart: instant,
 })
 
-/** What a later file has changed of an order, beside cancelling tickets. It names no person. */
+/** The changes that a later file made to an order, other than cancelling tickets. Contains no personal names. */
 const fileChange = z.looseObject({
   at: instant,
   moved: z.array(z.looseObject({ from: seatWords, to: seatWords })),
-  /** How many tickets have come, and how much more they and the changed ones cost. */
+  /** The number of tickets added, and the extra cost of the added and changed tickets. */
   added: z.number(),
   moreMinor: z.number(),
-  /** How much more of a reservation is paid. */
+  /** The increase in the amount paid towards a reservation. */
   depositMinor: z.number().optional(),
   also: z.array(z.enum(['buyer', 'barcode', 'paid', 'unpaid', 'other'])),
 })
 export type FileChange = z.infer<typeof fileChange>
 
-/** Where an imported order was sold. Steps at the counter change the order's lines, and never these tickets. */
+/** Where an imported order was sold. Steps at the counter change the order's lines but never these tickets. */
 export const elsewhere = z.looseObject({
   /** Absent for the venue's earlier system. */
   agency: z.string().optional(),
   number: z.string().optional(),
-  /** Its first file had no day of sale. */
+  /** The file that first contained the order had no sale date. */
   isUndated: z.boolean().optional(),
   tickets: z.array(oldTicket),
   changes: z.array(fileChange).optional(),

@@ -37,7 +37,7 @@ const orderOf = (prices: number[], discountMinor = 0): Order => ({
   totalMinor: prices.reduce((sum, price) => sum + price, 0) - discountMinor,
 })
 
-it('spreads a discount so that the tickets add up to what was paid, and none costs less than nothing', () => {
+it('spreads a discount so that the tickets add up to the amount paid and none has a negative price', () => {
   const prices = fc.array(fc.nat(500_00), { minLength: 1, maxLength: 40 })
   fc.assert(
     fc.property(prices, fc.double({ min: 0, max: 1, noNaN: true }), (all, share) => {
@@ -51,11 +51,11 @@ it('spreads a discount so that the tickets add up to what was paid, and none cos
 })
 
 it('gives the odd cent to the largest remainder', () => {
-  // A third of 10.00 off each of three tickets at 10, 10 and 10: 3.34, 3.33, 3.33.
+  // A 10.00 discount on three tickets at 10.00 each is split as 3.34, 3.33 and 3.33.
   expect(paidPricesMinor(orderOf([10_00, 10_00, 10_00], 10_00))).toEqual([6_66, 6_67, 6_67])
 })
 
-it('keeps what no refund has given back, and nothing of an order that is void', () => {
+it('keeps the tickets that were not refunded, and none for a void order', () => {
   const [first, second] = [line(0, 1), line(1, 1)]
   const order = orderOf([1, 1])
   const refund = {

@@ -24,14 +24,14 @@ export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): T
 }
 
 /**
- * The card payment whose outcome an order waits for, in a sale, a collection or an exchange. Cards are asked one at a
- * time, in the order of the payments, so no later card has been asked yet.
+ * The order's pending card payment, in a sale, collection or exchange. Cards are charged one at a time, in payment order,
+ * so no later card payment has started yet.
  */
 export function openCard({ payments }: { payments: readonly Payment[] }): Payment | undefined {
   return payments.find(({ method, status }) => method === 'card' && status === 'pending')
 }
 
-/** Whether an order that is being paid was reserved or invoiced before. If payment fails, it returns to that state. */
+/** Whether an order that is being paid was previously reserved or invoiced. If payment fails, it returns to that state. */
 export function isCollected({ reservedUntil, invoice }: Pick<Order, 'reservedUntil' | 'invoice'>): boolean {
   return reservedUntil !== undefined || invoice !== undefined
 }
@@ -50,7 +50,7 @@ export function returnedMinor({ refunds }: Pick<Order, 'refunds'>): number {
   return refunds.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
 }
 
-/** The money still to be paid back, in minor units. */
+/** The total of the refunds due, in minor units. */
 export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number {
   return sumMinor(
     [...payments, ...refunds].filter(({ status }) => status === 'refund-due' || status === 'due'),
@@ -67,7 +67,7 @@ export interface PricedOrder {
 export const goodsMinor = (goods: readonly Pick<GoodsLine, 'priceMinor'>[] = []): number =>
   goods.reduce((total, { priceMinor }) => total + priceMinor, 0)
 
-/** What the lines cost, less discounts, with fees and goods: what an order owes before anything is paid. */
+/** The order's total before any payment: the lines less discounts, plus fees and goods. */
 export function owedMinor({ lines, discounts, fees, goods }: PricedOrder & Pick<Order, 'fees' | 'goods'>): number {
   const ticketsMinor = lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
   return ticketsMinor - sumMinor(discounts) + sumMinor(fees) + goodsMinor(goods)
@@ -95,9 +95,9 @@ export function spreadMinor(sumMinor: number, weights: readonly number[]): numbe
 }
 
 /**
- * The amount that each discount takes off each line, indexed by discount, then by line. Uses the lines' `offMinor`.
- * Lines in a basket, or sold or exchanged by an earlier release, lack it: then a discount is split in proportion to the
- * most it can take off each line.
+ * The amount that each discount takes off each line, indexed by discount, then by line. Uses the lines' `offMinor`. That
+ * field is missing from lines in a basket and lines sold or exchanged by an earlier release, in which case a discount is
+ * split in proportion to the most it can take off each line.
  */
 function sharesMinor({ lines, discounts }: PricedOrder): number[][] {
   const said = discounts.map((_, n) => lines.map(({ offMinor }) => offMinor?.[n] ?? 0))
@@ -139,13 +139,13 @@ export function paidPricesMinor(priced: PricedOrder): number[] {
   )
 }
 
-/** The tax in a sum that includes it, rounded half up. */
+/** The tax included in a gross amount, rounded half up. */
 export const taxIn = (grossMinor: number, basisPoints: number): number =>
   Math.round((grossMinor * basisPoints) / (10_000 + basisPoints))
 
 /**
- * The taxes as an order stores them: rounded for each ticket and each fee, with discounts shared out by price. Tills of
- * release 0.4.0 work them out so at an exchange, and their audit accepts no other amount.
+ * The taxes as stored on an order: rounded per ticket and per fee, with discounts split by price. Tills on release 0.4.0
+ * calculate them this way during an exchange, and their audit accepts no other amount.
  */
 export function taxesOf({
   lines,
@@ -173,7 +173,7 @@ type OrderBill<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' |
   lines: Line[]
 }
 
-/** Removes lines from an unpaid order. Their discount goes with them, and does not move to the other lines. */
+/** Removes lines from an unpaid order. Their discount is removed too, rather than moved to the other lines. */
 export function withoutLines(order: Order, gone: readonly TicketLine[]): OrderBill & { discountMinor: number } {
   const lines = linesBut(order, gone)
   const discounts = discountsLessened(order, gone)
@@ -235,7 +235,10 @@ function billOf<Line extends PricedOrder['lines'][number]>(
   }
 }
 
-/** What has gone back for tickets and goods. What a deposit or an exchange gave back is off the order's total already. */
+/**
+ * The amount refunded for tickets and goods. Refunds of deposits and from exchanges are excluded, because the order's
+ * total already reflects them.
+ */
 export function refundedMinor({ refunds, exchanges = [] }: Pick<Order, 'refunds' | 'exchanges'>): number {
   const isOfExchange = (refund: Order['refunds'][number]) =>
     exchanges.some(({ operationId }) => operationId === refund.operationId)
@@ -249,14 +252,14 @@ export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {
   return capturedMinor(order) - returnedMinor(order)
 }
 
-/** The fees on these lines, in minor units. The venue keeps them in a refund, but returns them if it cancels. */
+/** The fees on these lines, in minor units. The venue keeps them in a refund, but returns them if it cancels the performance. */
 export function feesBorneMinor({ fees }: Pick<Order, 'fees'>, lines: readonly TicketLine[]): number {
   return lines.reduce((sum, line) => sum + feeOn(line, fees), 0)
 }
 
 /**
- * What was paid for these lines of an order, in minor units. The lines themselves, not their places: a place that was
- * given back and bought again is there twice.
+ * The amount paid for these lines of an order, in minor units. Takes lines rather than places, because a place that was
+ * returned and bought again appears twice.
  */
 export function refundableMinor(order: Order, lines: readonly TicketLine[]): number {
   const prices = paidPricesMinor(order)
@@ -271,7 +274,7 @@ export const nameOn = ({
 }: Pick<Order, 'customerName' | 'invoice' | 'erasedAt'>): string | undefined =>
   erasedAt ? undefined : (customerName ?? invoice?.buyer.name)
 
-/** When an order was made, as its first receipt or its invoice says. A reservation knows only when its sale began. */
+/** When an order was made, according to its first receipt or its invoice. A reservation only records when its sale began. */
 export function madeAt({
   orderId,
   payments,
@@ -285,5 +288,5 @@ export function madeAt({
   )
 }
 
-/** A free order, and a reservation that its deposit has paid, end with a payment of nothing. No screen lists that. */
+/** A free order, or a reservation fully covered by its deposit, ends with a zero payment. Screens do not list these. */
 export const isSomething = ({ amountMinor }: { amountMinor: number }): boolean => amountMinor !== 0

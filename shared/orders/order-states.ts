@@ -1,7 +1,7 @@
 import { z } from 'zod'
 
 interface OrderStateTraits {
-  /** The state of the order's claims; `none` where its places are free again. */
+  /** The state of the order's claims, or `none` if its places have been released. */
   keepsPlacesAs: 'reservation' | 'sale' | 'none'
   /** The customer has yet to pay its total. */
   owes: boolean
@@ -9,14 +9,14 @@ interface OrderStateTraits {
   isRevenue: boolean
 }
 
-/** What each state of an order means. The audit has a table of its own, so that it finds a mistake in this one. */
+/** What each order state means. The audit has its own table, so that it can catch mistakes in this one. */
 export const orderStates = {
   paying: { keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
   reserved: { keepsPlacesAs: 'reservation', owes: true, isRevenue: false },
   sold: { keepsPlacesAs: 'sale', owes: false, isRevenue: true },
   released: { keepsPlacesAs: 'none', owes: false, isRevenue: false },
   void: { keepsPlacesAs: 'none', owes: false, isRevenue: true },
-  /** A state of a later release. This release shows such an order, and never changes it. */
+  /** A state from a later release. This release displays such orders but never changes them. */
   other: { keepsPlacesAs: 'reservation', owes: false, isRevenue: true },
 } as const satisfies Record<string, OrderStateTraits>
 
@@ -25,13 +25,13 @@ export const orderState = z.enum(Object.keys(orderStates) as OrderStateName[])
 
 export const stateOf = ({ status }: { status: OrderStateName }): OrderStateTraits => orderStates[status]
 
-/** Whether the tickets of an order are good at the door, and so may be printed. */
+/** Whether an order's tickets are valid for admission, and so may be printed. */
 export const hasValidTickets = (order: { status: OrderStateName }): boolean =>
   stateOf(order).keepsPlacesAs === 'sale'
 
 /**
- * Whether reports count an order. One in an unknown state counts once money was taken for it, so that the takings stay
- * whole.
+ * Whether reports include an order. An order in an unknown state is included once money has been taken for it, so that
+ * the takings are complete.
  */
 export const countsAsRevenue = (order: {
   status: OrderStateName

@@ -32,13 +32,13 @@ export const ticketLine = place.extend({
   repriced: z
     .looseObject({ listedMinor: amountMinor, reason: z.string().max(300), approvedBy: nameId })
     .optional(),
-  /** What each discount of its order took off this ticket, in the order of the discounts. */
+  /** The amount that each of the order's discounts took off this ticket, in discount order. */
   offMinor: z.array(amountMinor).optional(),
-  /** The listed price is 0 while other price types pay, so the seller needs an approval. */
+  /** The listed price is 0 but other price types are not free, so the seller needs approval. */
   isComp: z.boolean().optional(),
-  /** Which printing of this ticket is valid at the door. Absent: the first. */
+  /** Which printing of this ticket is valid at the door. Defaults to the first. */
   issue: z.number().int().min(2).max(255).optional(),
-  /** What the doors know it by. Only a swap stores it, because the order then forgets the earlier place. */
+  /** The id used at the doors. It is only stored after a swap, because the order then no longer records the original place. */
   ticketId: z.string().optional(),
   /** Absent for an ordinary seat. */
   seatKind: seatKind.exclude(['seat']).optional(),
@@ -46,45 +46,51 @@ export const ticketLine = place.extend({
   door: z.string().optional(),
   /** Why the seat's view is restricted. */
   viewNote: z.string().optional(),
-  /** For a party's price: how many tickets share its sum. `priceMinor` is this ticket's share. */
+  /** For a group price: how many tickets share the total. `priceMinor` is this ticket's share. */
   party: z.number().int().min(2).optional(),
-  /** The sum for the whole party. */
+  /** The total for the whole party. */
   partyMinor: amountMinor.optional(),
-  /** The price was sold only from this number of tickets on. */
+  /** The minimum number of tickets required for this price. */
   fromCount: z.number().int().min(2).optional(),
-  /** A file gave it its price, which may be in no price list. Reports keep its price type apart by this hash of `priceName`, unless it is `asListed`. */
+  /**
+   * Set if the price came from an imported file, so it may not be in any price list. Unless it is `asListed`, this is a
+   * hash of `priceName`, which reports use to keep the price type separate.
+   */
   oldPrice: id.optional(),
-  /** It is one date of a season ticket. `priceMinor` is its share of the package's price. */
+  /** Set if the ticket is one date of a season ticket. `priceMinor` is its share of the package's price. */
   season: z
     .looseObject({
       packageId: id,
       name: z.string().max(80),
       /** The same on all tickets of one person. */
       holderId: id,
-      /** The package's own, which this date may lack. */
+      /** The package's price type, which may not exist for this date. */
       priceType: id,
       priceName: z.string(),
       /** The zone that the package's price was for. */
       zone: z.string().optional(),
-      /** What exchanges have added to this date's share; negative if they took off. */
+      /** The amount that exchanges have added to this date's share, or negative if they reduced it. */
       extraMinor: z.number().int().optional(),
       /** How many dates the package's price was for. */
       dates: z.number().int().min(2),
-      /** What this ticket costs alone. */
+      /** The price of this ticket if bought separately. */
       singleMinor: amountMinor,
-      /** The part of its saving that this ticket, taken in an exchange, was too cheap for. The next exchange has it again. */
+      /**
+       * The part of the package saving that could not be applied because this ticket, taken in an exchange, was too
+       * cheap. It carries over to the next exchange.
+       */
       unusedMinor: amountMinor.optional(),
-      /** One card stands for all its tickets. This is the card's valid printing. */
+      /** Set if one card covers all the dates. The value is the card's valid issue number. */
       card: z.number().int().min(1).max(255).optional(),
-      /** The venue has reserved it unasked, for last season's subscriber. */
+      /** The venue reserved this automatically for last season's subscriber. */
       isRenewal: z.boolean().optional(),
       /** The `holderId` of the season ticket that it renews. */
       renews: id.optional(),
-      /** The subscriber's own seat, where this date has another one. */
+      /** The subscriber's usual seat, if they have a different one on this date. */
       insteadOf: z.looseObject({ areaName: z.string(), placeLabel: z.string() }).optional(),
     })
     .optional(),
-  /** Its production has a tax or a fee of its own. The ticket then bears these, and neither of the venue's. */
+  /** Set if the production has its own tax or fee. These then replace both the venue's tax and its fee. */
   charges: z
     .looseObject({
       tax: includedTax.optional(),
@@ -95,32 +101,32 @@ export const ticketLine = place.extend({
 export type TicketLine = z.infer<typeof ticketLine>
 
 /**
- * One piece of what is sold beside tickets: an article, such as a programme, a gift card, or a donation. It bears no fee
- * and no discount, and comes back at its full price.
+ * One item sold alongside tickets: merchandise (such as a programme), a gift card or a donation. It has no fee or
+ * discount, and is refunded at its full price.
  */
 export const goodsLine = z.looseObject({
   kind: z.enum(['article', 'gift', 'donation', 'other']),
-  /** An article's name. The other kinds have none: each language has its words. */
+  /** The name of a merchandise item. Other kinds are named by each language's catalogue. */
   name: z.string().max(80).optional(),
   priceMinor: amountMinor,
   articleId: id.optional(),
-  /** The tax included in an article's price. A gift card bears none. */
+  /** The tax included in a merchandise item's price. Gift cards are not taxed. */
   tax: includedTax.optional(),
   /** A gift card's code. */
   code: id.optional(),
-  /** The gift card exists already, as plastic or paper, so the till prints none. */
+  /** The gift card is a pre-printed plastic or paper card, so the till does not print one. */
   isPreprinted: z.boolean().optional(),
-  /** The step that added it while a reservation was collected. If that payment is given up, the line goes. */
+  /** The step that added the item while a reservation was being collected. If that payment is abandoned, the line is removed. */
   addedIn: id.optional(),
-  /** The refund or the void that took it back. */
+  /** The refund or void that returned the item. */
   returnedIn: id.optional(),
 })
 export type GoodsLine = z.infer<typeof goodsLine>
 
 /**
- * The ways to pay. `donation` is only for a refund that the guest leaves to the venue. Only an import books `before`,
- * which the venue's earlier system took, and `agency`, which another seller took and may refund. `other` is one from a
- * later release.
+ * The payment methods. `donation` is only for a refund that the customer donates to the venue. `before` (taken by the
+ * venue's previous system) and `agency` (taken by another seller, who may refund it) are only recorded by imports.
+ * `other` is a method from a later release.
  */
 export const paymentMethod = z.enum([
   'cash',
@@ -137,18 +143,19 @@ export const paymentMethod = z.enum([
 export type PaymentMethod = z.infer<typeof paymentMethod>
 
 /**
- * `amountMinor` is what the payment settles; for cash `tenderedMinor` was handed over and the difference given back.
+ * `amountMinor` is the amount that the payment settles. For cash, `tenderedMinor` is the amount handed over, and the
+ * difference is the change.
  */
 export const payment = z.looseObject({
   paymentId: id,
   method: paymentMethod,
   /**
-   * `pending`: the device has not given its final answer. `refund-due`: charged for an order that was then released,
-   * and not paid back yet. `refunded`: such a charge was paid back.
+   * `pending`: the device has not reported a final result. `refund-due`: charged for an order that was then released, and
+   * not yet refunded. `refunded`: such a charge has been refunded.
    */
   status: z.enum(['pending', 'captured', 'refunded', 'refund-due', 'declined']),
   amountMinor,
-  /** Without the rounding, so that the change is the same in every release: see `handedMinor`. */
+  /** Excludes rounding, so that every release calculates the same change. See `handedMinor`. */
   tenderedMinor: amountMinor.optional(),
   /** For cash: what rounding to the smallest coin added to `amountMinor`; may be negative. */
   roundingMinor: z.number().int().optional(),
@@ -158,11 +165,11 @@ export const payment = z.looseObject({
     .regex(/^\d{4}$/)
     .optional(),
   receipt: z.string().max(40).optional(),
-  /** For a card: the terminal whose device is asked, and whose cashier is responsible for the payment. */
+  /** For a card: the terminal whose device handles the payment, and whose cashier is responsible for it. */
   askedAt: id.optional(),
   /** The shift in which the money was taken. */
   shift: shiftMark.optional(),
-  /** What it was booked as before each step that corrected its method, the earliest first. */
+  /** How the payment was recorded before each correction of its method, earliest first. */
   corrected: z
     .array(
       z.looseObject({
@@ -173,7 +180,7 @@ export const payment = z.looseObject({
       }),
     )
     .optional(),
-  /** A part of the total, paid while the order stays reserved. */
+  /** A part payment, made while the order stays reserved. */
   isDeposit: z.boolean().optional(),
   /** For a deposit: the step that took the money. */
   takenIn: id.optional(),
@@ -182,9 +189,9 @@ export const payment = z.looseObject({
 export type Payment = z.infer<typeof payment>
 
 /**
- * Money that goes back. `lines` are the returned tickets; it is empty after an exchange for cheaper tickets, or if
- * another refund of the same step lists them. A `due` refund has not been paid out, since the customer was not there,
- * and so has no receipt. A refund without a status was paid out at once.
+ * A refund. `lines` lists the returned tickets. It is empty after an exchange for cheaper tickets, or if another refund
+ * in the same step lists them. A `due` refund has not been paid out because the customer was not present, so it has no
+ * receipt. A refund without a status was paid out immediately.
  */
 export const refund = z.looseObject({
   refundId: id,
@@ -194,18 +201,18 @@ export const refund = z.looseObject({
   /** For cash: what rounding added to `amountMinor`; may be negative. */
   roundingMinor: z.number().int().optional(),
   lines: z.array(place),
-  /** The gift card that was credited, or what the card device printed. */
+  /** The gift card that was credited, or the reference printed by the card device. */
   reference: z.string().max(80).optional(),
   status: z.enum(['due', 'paid']).optional(),
-  /** A deposit goes back, because its reservation was let go or became cheaper than the deposit. */
+  /** The refund of a deposit, because the reservation was released or now costs less than the deposit. */
   isDeposit: z.boolean().optional(),
-  /** It gives back what the earlier system took, so nobody here knows how that came. */
+  /** Refunds money taken by the previous system, so the original payment method is unknown. */
   cameBefore: z.boolean().optional(),
-  /** The guest cannot come on this event's new date. */
+  /** The customer cannot attend this event's new date. */
   postponedEventId: id.optional(),
-  /** The gift card was made for this money. The till prints it with this sum. */
+  /** Set if a new gift card was issued for this refund. The till prints the card with this amount. */
   newGiftMinor: amountMinor.optional(),
-  /** The method by which the money was due, if it then left in another way, such as onto a gift card. */
+  /** The method by which the refund was originally due, if it was paid another way, such as onto a gift card. */
   dueBy: paymentMethod.optional(),
   /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),
@@ -233,7 +240,7 @@ export const exchange = z.looseObject({
 })
 export type Exchange = z.infer<typeof exchange>
 
-/** A place of an event that is named elsewhere, with the words that its ticket has for it. */
+/** A place with the labels shown on its ticket. The event is stored separately. */
 export const namedPlace = ticketLine.pick({
   areaId: true,
   slot: true,
@@ -243,7 +250,7 @@ export const namedPlace = ticketLine.pick({
 })
 export type NamedPlace = z.infer<typeof namedPlace>
 
-/** `issue` is that of the paper that the guest had then. It is absent if the order had no tickets yet. */
+/** `issue` is the issue number of the customer's printed ticket at the time. It is absent if no tickets had been issued yet. */
 const movedSeat = z.looseObject({
   from: namedPlace,
   to: namedPlace,
@@ -251,7 +258,7 @@ const movedSeat = z.looseObject({
 })
 export type MovedSeat = z.infer<typeof movedSeat>
 
-/** Tickets that got another seat, or other words for their seat, when their performance moved to another plan. */
+/** Tickets that got a new seat or seat label when their performance moved to another plan. */
 const move = z.looseObject({ operationId: id, eventId: id, seats: z.array(movedSeat) })
 
 /** Unpaid tickets that were removed from an order because their event was cancelled, with their discount. */
@@ -277,13 +284,13 @@ const orderStep = z.looseObject({
   record: z.number().int().min(1),
   /** The step was recovered after a restore, without that record. */
   isRecordLost: z.boolean().optional(),
-  /** For a recovery: the receipts whose money could not be booked into its shift again. */
+  /** For a recovery: the receipts whose amounts could not be posted back to their shift. */
   unbooked: z.array(z.string()).optional(),
   shift: shiftMark.optional(),
 })
 export type OrderStep = z.infer<typeof orderStep>
 
-/** A named amount on an order: a discount with its voucher, a counter fee, an included tax. */
+/** A named amount on an order, such as a voucher discount, a counter fee or an included tax. */
 const adjustment = z.looseObject({
   name: z.string().max(80),
   amountMinor,
@@ -298,11 +305,11 @@ const adjustment = z.looseObject({
   isOfTotal: z.boolean().optional(),
   /** For a fee: the amount on each ticket that is not free. */
   perTicketMinor: amountMinor.optional(),
-  /** For a fee: it sums up the tickets whose own `charges` name it. */
+  /** For a fee: the total for the tickets that list this fee in their own `charges`. */
   isOwn: z.boolean().optional(),
 })
 
-/** A sale, from its first try on. `number` is for people (`T03-000123`); the page generates `orderId`. */
+/** A sale, from the first attempt onwards. `number` is human-readable (`T03-000123`), and the page generates `orderId`. */
 export const order = z.looseObject({
   orderId: id,
   number: z.string().max(40),
@@ -310,49 +317,52 @@ export const order = z.looseObject({
   terminalId: id,
   seller: nameId,
   sellerName: z.string(),
-  /** The API's call that made it. */
+  /** The API call that created the order. */
   callId: id.optional(),
-  /** That call named the buyer only by an address, so the program is not told who the venue took them for. */
+  /** That call identified the buyer only by an address, so the caller is not told which customer was matched. */
   isForGuest: z.boolean().optional(),
-  /** The shift in which the order was made. Each step names its own. */
+  /** The shift in which the order was made. Each step records its own shift. */
   shift: shiftMark.optional(),
   buyer: nameId.optional(),
-  /** The language of its tickets, where the guest wanted another one than the venue's. */
+  /** The language of the tickets, if the customer chose one other than the venue's. */
   language: z.string().max(20).optional(),
   startedAt: instant,
   settledAt: instant.optional(),
-  /** The terminal that took the money, where it is not the one that made the order. */
+  /** The terminal that took the money, if different from the one that created the order. */
   settledBy: id.optional(),
   /**
    * A reservation is guaranteed until then, and afterwards kept until a till needs its places. An invoiced order does
    * not expire.
    */
   reservedUntil: instant.optional(),
-  /** The name that the cashier was given for collection; not a registered customer. */
+  /** The collection name given to the cashier. This is not a registered customer. */
   customerName: z.string().max(80).optional(),
   customerPhone: z.string().max(40).optional(),
-  /** Its tickets were not printed with the sale: somebody will collect them. */
+  /** The tickets were not printed at the time of sale, and will be collected later. */
   isForCollection: z.boolean().optional(),
-  /** The number of the blank ticket that was written out for it while the system was down. */
+  /** The number of the manual ticket that was written for this order while the system was down. */
   blank: z.number().int().optional(),
-  /** The event of that blank, which may have got no place. */
+  /** The event of that manual ticket, which may not have been assigned a place. */
   blankOf: id.optional(),
-  /** What that blank was sold as: its place, its price, and the start on its paper. */
+  /** The manual ticket as sold, with its place, price and the start time shown on it. */
   blankTicket: ticketLine.optional(),
-  /** What a cashier has noted for the other cashiers. */
+  /** A cashier's note for other cashiers. */
   note: z.string().max(500).optional(),
-  /** Set on the orders of a guest list: whose guests they are. It may be empty. */
+  /** For an order on a guest list: the name of the host. May be empty. */
   guestOf: z.string().max(80).optional(),
   /** The number of the reservation from which these tickets were split off. */
   splitFrom: z.string().max(40).optional(),
-  /** It has no tickets, and is listed under its buyer all the same. Below level 5 such an order is not listed. */
+  /** The order has no tickets but is still listed under its buyer. Such orders are not listed before format version 5. */
   isListedWithoutEvent: z.boolean().optional(),
-  /** Its customer was erased. Only the invoice may still name them, for as long as bookkeeping needs it. */
+  /** When the order's customer was erased. Only the invoice may still name them, for as long as the accounts require it. */
   erasedAt: instant.optional(),
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),
-  /** They are part of `totalMinor`. `taxes` has only the venue's tax on tickets and fees: `taxesIn` gives all. */
+  /**
+   * Goods are included in `totalMinor`. `taxes` holds only the venue's tax on tickets and fees, so use `taxesIn` to get
+   * all taxes.
+   */
   goods: z.array(goodsLine).optional(),
   discounts: z.array(adjustment).default([]),
   fees: z.array(adjustment).default([]),
@@ -363,13 +373,16 @@ export const order = z.looseObject({
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
   moves: z.array(move).optional(),
-  /** Orders that were begun to replace the tickets which the step `lostIn` took. For each step, only the last can exist. */
+  /**
+   * Orders started to replace the tickets that the step `lostIn` removed. For each step, only the last of these orders
+   * can exist.
+   */
   rebooked: z.array(z.looseObject({ operationId: id, lostIn: id, orderId: id })).optional(),
-  /** Ids of the steps carried out on the order. They show whether a step whose answer was lost was done. */
+  /** The ids of the steps carried out on the order. Used to check whether a step succeeded after its response was lost. */
   operations: z.array(id).default([]),
   /** The same steps in order, with user, time and terminal, so that showing the history needs no search. */
   steps: z.array(orderStep).optional(),
-  /** For a purchase from TickETCD: its date as it was spelled there, and its place in its buyer's list. */
+  /** For a purchase imported from TickETCD: its original date string, and its position in the buyer's list. */
   imported: z.looseObject({ date: z.string(), n: z.number() }).optional(),
   elsewhere: elsewhere.optional(),
   brought: brought.optional(),
@@ -381,7 +394,7 @@ export function ticketsMinor(lines: readonly Pick<TicketLine, 'priceMinor'>[]): 
   return lines.reduce((sum, line) => sum + line.priceMinor, 0)
 }
 
-/** Names one step on one order. Every try of the step has the same `operationId`. */
+/** Identifies one step on one order. Every retry of the step uses the same `operationId`. */
 export interface StepId {
   orderId: string
   operationId: string

@@ -4,21 +4,21 @@ import { orderState } from './order-states'
 
 /** Steps on an order after its sale. */
 export const orderRefusals = {
-  /** The order's state does not allow this step: it is not sold, not reserved, void… */
+  /** The order's state does not allow this step, for example because it is void, or not sold or reserved. */
   ORDER_IS: { status: 409, data: z.looseObject({ number: z.string(), status: orderState }) },
   /** An invoiced order ends by being paid or cancelled; it cannot be treated as a reservation. */
   INVOICED: { status: 409, data: z.looseObject({ number: z.string(), invoice: z.string() }) },
-  /** Tickets that are not the order's, or not any more. */
+  /** These tickets do not belong to the order, or no longer do. */
   NOT_ITS_TICKETS: { status: 409, data: z.looseObject({ number: z.string(), places: z.array(placeRef) }) },
   REFUND_TOO_HIGH: {
     status: 409,
     data: z.looseObject({ askedMinor: z.number(), atMostMinor: z.number(), currency: z.string() }),
   },
-  /** The time in which this may be done is over. */
+  /** The time limit for this step has passed. */
   TOO_LATE: { status: 409, data: z.looseObject({ limitMs: z.number() }) },
   IN_THE_PAST: { status: 409, data: none },
   DEPOSIT_TOO_HIGH: { status: 409, data: z.looseObject({ restMinor: z.number(), currency: z.string() }) },
-  /** Another date has no places of the kind that a party had, for the money that it paid. */
+  /** The new date has no equivalent places for the amount that the party paid. */
   NO_LIKE_PLACES: { status: 409, data: none },
   NO_TICKET_LEFT: { status: 409, data: none },
   DEPOSIT_TOO_LARGE_TO_SPLIT: { status: 409, data: none },

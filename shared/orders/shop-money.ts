@@ -3,7 +3,7 @@ import { dueCalledOff } from '../cancelling/called-off'
 import type { Order, Payment, Refund } from './order'
 import { dueFor } from './way-back'
 
-/** The name of the key whose program took this money. A gift card's money is always the venue's. */
+/** The name of the API key of the shop that took this payment. Gift card payments always belong to the venue. */
 export function shopThatTook({ orderId, seller, steps = [] }: Order, payment: Payment): string | undefined {
   if (payment.method !== 'card' && payment.method !== 'transfer') return undefined
   const takenIn = payment.paymentId.replace(/\.\d+$/, '')
@@ -11,13 +11,13 @@ export function shopThatTook({ orderId, seller, steps = [] }: Order, payment: Pa
   return keyNameOf(taker ?? '')
 }
 
-/** What finds a payment at its provider. A shop has a provider of its own, so its name comes first. */
+/** The reference that identifies a payment at its provider. Each shop has its own provider, so the shop's name comes first. */
 export const referenceOf = (order: Order, payment: Payment): string | undefined =>
   [shopThatTook(order, payment), payment.reference].filter(Boolean).join(': ') || undefined
 
 /**
- * What shops are to give back: the money that they took for a performance that was called off. A refund that a cashier
- * has begun is not among it, because she may be keying it into her card terminal.
+ * The refunds that shops owe for a cancelled performance. Excludes any refund that a cashier has started, because they
+ * may be keying it into their card terminal.
  */
 export function dueFromShops(order: Order): { shop: string; refund: Refund; payment: Payment }[] {
   return dueCalledOff(order).flatMap(refund => {
@@ -29,13 +29,16 @@ export function dueFromShops(order: Order): { shop: string; refund: Refund; paym
   })
 }
 
-/** The shop that has given this refund, or is to give it. */
+/** The shop that paid this refund, or is due to pay it. */
 export const shopThatPays = (order: Order, refund: Refund): string | undefined =>
   refund.status !== 'due' && refund.method !== 'gift'
     ? keyNameOf(refund.by)
     : dueFromShops(order).find(due => due.refund === refund)?.shop
 
-/** The payment that a shop gives back with this refund. A paid refund names none, so the shop must have taken only one. */
+/**
+ * The payment that a shop is returning with this refund. A paid refund does not record its payment, so this only works if
+ * the shop took exactly one.
+ */
 export function paymentBehind(order: Order, refund: Refund): Payment | undefined {
   if (refund.status === 'due') return dueFromShops(order).find(due => due.refund === refund)?.payment
   const shop = shopThatPays(order, refund)

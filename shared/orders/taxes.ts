@@ -2,21 +2,21 @@ import { feeOn } from './fees'
 import type { Order, TicketLine } from './order'
 import { goodsMinor, type PricedOrder, paidPricesMinor, taxIn } from './order-rules'
 
-/** A tax, and the sum that includes it. */
+/** A tax, with the gross amount that includes it. */
 type IncludedTax = Order['taxes'][number] & { grossMinor: number }
 type Taxed = PricedOrder & Pick<Order, 'taxes' | 'totalMinor' | 'goods'>
 
-/** The tax in a ticket's price and fee. */
+/** The tax included in a ticket's price and fee. */
 export const taxOn = ({ charges }: Pick<TicketLine, 'charges'>, { taxes }: Pick<Order, 'taxes'>) =>
   charges ? charges.tax : taxes[0]
 
-/** Its rate, in hundredths of a percent. */
+/** The ticket's tax rate, in hundredths of a percent. */
 export const rateOn = (...ticket: Parameters<typeof taxOn>): number => taxOn(...ticket)?.basisPoints ?? 0
 
 /**
- * An order's taxes as screens, papers and reports show them: calculated once on the total of each rate, as EN 16931
- * requires. An order from a release up to 0.4.0 keeps the amount that was printed. Articles are taxed once for each
- * rate, and share the tickets' line where the rate is the same.
+ * An order's taxes as shown on screens, documents and reports. They are calculated once on the total for each rate, as EN
+ * 16931 requires. Orders from releases up to 0.4.0 keep the amount that was printed. Merchandise is taxed once per rate,
+ * and shares the tickets' line if the rate is the same.
  */
 export function taxesIn(order: Taxed): IncludedTax[] {
   const { goods = [] } = order
@@ -35,7 +35,7 @@ export function taxesIn(order: Taxed): IncludedTax[] {
   return included
 }
 
-/** What the tickets and fees of each rate cost. */
+/** The total of the tickets and fees at each rate. */
 function ticketsByRate(order: Taxed): IncludedTax[] {
   const { lines, taxes, totalMinor, goods } = order
   const paid = paidPricesMinor(order)

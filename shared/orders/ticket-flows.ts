@@ -6,20 +6,20 @@ import { countsAsRevenue } from './order-states'
 import { rateOn } from './taxes'
 import { givingBack, negative, nothing, sum, type Worth, worthOf } from './worth'
 
-/** Some of an order's tickets that came or went at one moment. */
+/** Tickets that were added to or removed from an order at the same time. */
 export interface TicketFlow {
   kind: 'sale' | 'refund' | 'exchange'
   line: TicketLine
   quantity: 1 | -1 | 0
   worth: Worth
-  /** For a ticket that comes back: the discount that it was sold with. `worth` has only the money that goes back. */
+  /** For a returned ticket: the discount it was sold with. `worth` holds only the amount refunded. */
   hadDiscountMinor?: number
-  /** Negative: the part of the worth that is owed and not yet paid back. Positive: the payment of that debt. */
+  /** A negative amount is the part of `worth` that became a refund due. A positive amount is the payment of that refund. */
   dueMinor?: number
   at: string
-  /** The step that did it; undefined for the sale itself. */
+  /** The step that caused the flow, or undefined for the sale itself. */
   operationId?: string
-  /** For the payment of a debt: the step that made the debt. */
+  /** For the payment of a refund due: the step that created the refund. */
   owedIn?: string
 }
 
@@ -30,9 +30,9 @@ interface Had {
 }
 
 /**
- * All flows into and out of a sold order, oldest first. An order stores its current state, so earlier states are
- * found by undoing its exchanges, the last first. The amounts of all flows add up to the money taken, less the
- * money given back or due back. Goods and deposits have flows of their own.
+ * All flows into and out of a sold order, oldest first. An order stores only its current state, so earlier states are
+ * rebuilt by undoing its exchanges in reverse. The flows add up to the money taken, less refunds paid or due. Goods and
+ * deposits have their own flows.
  */
 export function flowsOf(whole: Order): TicketFlow[] {
   if (!countsAsRevenue(whole)) return []
@@ -61,7 +61,7 @@ export function flowsOf(whole: Order): TicketFlow[] {
   return withTaxOfTotal(flows, order)
 }
 
-/** Each flow carries the change it makes to the tax on the total of its rate, so they add up to the receipt's tax. */
+/** Each flow carries its effect on the total tax for its rate, so that the flows add up to the tax on the receipt. */
 function withTaxOfTotal(flows: readonly TicketFlow[], order: Order): TicketFlow[] {
   const keptByRate = new Map<number, number>()
   return flows.map(flow => {
@@ -86,11 +86,11 @@ function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][]
   return [...bySteps]
 }
 
-/** The tickets that one of the order's exchanges brought, also if a later one has replaced them. */
+/** The tickets added by one of the order's exchanges, even if a later exchange replaced them. */
 export const takenIn = (order: Order, exchange: Exchange): TicketLine[] =>
   beforeExchanges(order).taken[order.exchanges?.indexOf(exchange) ?? -1] ?? []
 
-/** The tickets an order was sold with, and those that each exchange brought. */
+/** The tickets that an order was sold with, and those added by each exchange. */
 function beforeExchanges({ lines, exchanges = [] }: Order): { first: TicketLine[]; taken: TicketLine[][] } {
   let first = [...lines]
   const taken = exchanges.toReversed().map(({ from, to }) => {
@@ -130,8 +130,8 @@ function exchanged(
 }
 
 /**
- * The flows of one step's refunds, which may use several methods. Money due back stops being the venue's at this step,
- * and leaves the drawer at the later step that pays it.
+ * The flows for one step's refunds, which may use several methods. A refund due stops being the venue's money at this
+ * step, but only leaves the drawer at the later step that pays it.
  */
 function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): TicketFlow[] {
   const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))
@@ -171,7 +171,7 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Ticke
   })
 }
 
-/** When a refund became due, and when it was paid. Nothing for one that was paid at once. */
+/** When a refund became due, and when it was paid. Returns nothing for a refund that was paid immediately. */
 export function debtsOf(
   { steps }: Pick<Order, 'steps'>,
   { amountMinor, status, at, dueSince, operationId }: Refund,
@@ -187,11 +187,11 @@ export function debtsOf(
   return status === 'due' ? [owed] : [owed, paid]
 }
 
-/** The id of the step that paid back due money at this instant. */
+/** The id of the step that paid out refunds due at this instant. */
 export const payingStep = (steps: Order['steps'], at: string): string | undefined =>
   steps?.find(step => step.at === at && isAction(step.action, 'paid-back'))?.operationId
 
-/** Removes the ticket for a place from `had`; the later ticket if there are two. */
+/** Removes the ticket for a place from `had`. If there are two, removes the later one. */
 function takeOut(had: Had[], place: Pick<TicketLine, 'eventId' | 'areaId' | 'slot'>): Had[] {
   const at = had.findLastIndex(({ line }) => isSamePlace(line, place))
   return at < 0 ? [] : had.splice(at, 1)

@@ -2,20 +2,20 @@ import { dueFromAgency, isElsewhere, withAgencyMinor } from './elsewhere'
 import { type Order, type Payment, type Place, type Refund, ticketsMinor } from './order'
 import { isSamePlace, keptLines } from './order-rules'
 
-/** How money goes back. A gift card is credited. */
+/** A refund method. A refund to a gift card credits the card. */
 type RefundDestination =
   | { method: 'cash' }
   | { method: 'card' }
   | { method: 'transfer' }
   | { method: 'gift'; code: string }
 
-/** How money goes back the way it came. */
+/** The refund method that matches the original payment. */
 export function wayBack({ method, reference }: Payment | Refund): RefundDestination {
   if (method === 'gift') return { method, code: reference ?? '' }
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
 
-/** The method whose payment a refund gives back, whichever way its money left in the end. */
+/** The method of the payment being refunded, regardless of how the refund was eventually paid. */
 const owedBy = ({ dueBy, method, cameBefore }: Refund) => (cameBefore ? 'before' : (dueBy ?? method))
 
 interface RefundShare<To = RefundDestination> {
@@ -53,7 +53,7 @@ export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: n
   return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
 }
 
-/** The due refunds that give this payment back. As in `waysBack`, a method's refunds use up its payments in order. */
+/** The refunds due against this payment. As in `waysBack`, each method's refunds are allocated to its payments in order. */
 export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Payment): Refund[] {
   const payments = order.payments.filter(other => other.method === payment.method && other.status === 'captured')
   const refunds = order.refunds.filter(refund => owedBy(refund) === payment.method)
@@ -69,7 +69,10 @@ export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Paym
 const freeAtAgencyMinor = (order: Pick<Order, 'payments' | 'refunds'>): number =>
   dueFromAgency(order).reduce((left, refund) => left - refund.amountMinor, withAgencyMinor(order))
 
-/** What an agency has of these tickets: its prices for those on its own seats. Exchanged ones share the rest of its money. */
+/**
+ * The amount that an agency holds for these tickets. Tickets still in their original seats count at the agency's prices,
+ * and exchanged tickets share the rest of its money.
+ */
 function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   const listedMinor = (line: Place) =>
     order.elsewhere?.tickets.find(ticket => !ticket.isCancelled && isSamePlace(ticket, line))?.priceMinor
@@ -81,7 +84,10 @@ function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   return worthOf(lines) + (exchanged && Math.round((restMinor * exchanged) / kept.filter(isExchanged).length))
 }
 
-/** An agency refunds as much of `dueMinor` as it has of these tickets. The rest was paid here, and goes back the way it came. */
+/**
+ * The agency refunds `dueMinor` up to the amount it holds for these tickets. The rest was paid here and is refunded to
+ * its original method.
+ */
 export function throughAgency(
   order: Order,
   dueMinor: number,
@@ -98,7 +104,10 @@ export function throughAgency(
   return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
 }
 
-/** The payments of an order, with no more from the earlier system than it took for these tickets, or for those that they replace. */
+/**
+ * An order's payments, with those from the previous system capped at what it took for these tickets or the tickets they
+ * replaced.
+ */
 function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
   const old = order.elsewhere?.tickets.filter(ticket => !ticket.isCancelled) ?? []
   const isAmong = (those: readonly Place[]) => (place: Place) => those.some(candidate => isSamePlace(candidate, place))
@@ -121,13 +130,16 @@ function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' 
   return { payments, refunds: order.refunds }
 }
 
-/** Like `waysBack`, for a guest who is not at the window: what an agency took is the agency's to refund. */
+/** Like `waysBack`, but for a customer who is not at the counter. Money taken by an agency must be refunded by that agency. */
 export const waysOwed = (order: Order, dueMinor: number, lines: readonly Place[]) =>
   dueMinor > 0 && freeAtAgencyMinor(order) > 0
     ? throughAgency(order, dueMinor, lines)
     : waysBack(paidFor(order, lines), dueMinor)
 
-/** The due refunds that go the way `method`: all, or as many as an agency has the money for. With `onlyBefore`, what was paid here keeps its own way. */
+/**
+ * The refunds due that will be paid by `method`: all of them, or as many as an agency's money covers. With `onlyBefore`,
+ * payments made here keep their original method.
+ */
 export function goingBy(
   order: Pick<Order, 'payments' | 'refunds'>,
   due: readonly Refund[],

@@ -39,7 +39,7 @@ export function worthOf(
     sum(included.map(tax => tax.amountMinor)),
     paid.map((minor, n) => (lines[n]?.charges ? 0 : minor)),
   )
-  // In earlier releases an exchange spread the discount over all tickets again. The rest goes to the first line.
+  // In earlier releases, an exchange spread the discount over all tickets again. Any remainder goes to the first line.
   const restMinor = totalMinor - sum(paid)
   return lines.map(({ priceMinor }, n) => {
     const ownRestMinor = n === 0 ? restMinor : 0

@@ -12,11 +12,11 @@ const done = z.looseObject({})
 const method = z.enum(['cash', 'card'])
 const named = z.looseObject({ terminalId: z.string(), name: z.string() })
 
-/** What this till knows of a performance's pack without the cluster. */
+/** The state of a performance's offline pack, as known to this till without the cluster. */
 const packState = z.looseObject({
   rules: packRules.loose(),
   tills: z.array(named),
-  /** The names of the windows that are running, and got no share because they began later. */
+  /** The names of the running sales tills that got no share because they started later. */
   leftOut: z.array(z.string()).optional(),
   /** Empty until the first till has saved its pack. */
   windows: z.array(named.extend({ free: z.number(), firstBlank: z.number(), lastBlank: z.number() })),
@@ -32,7 +32,10 @@ const packState = z.looseObject({
 })
 export type OfflinePackState = z.infer<typeof packState>
 
-/** A blank ticket that was typed in. With `clash`, its place could not be had. `back`: its order was taken back. `void`: it was typed wrongly. */
+/**
+ * A manual ticket that has been entered. `clash`: its place was unavailable. `back`: its order was reversed. `void`: it
+ * was entered incorrectly.
+ */
 const enteredManualTicket = z.looseObject({
   blank: z.number(),
   orderId: z.string(),
@@ -65,26 +68,26 @@ export type ManualTicketOffer = z.infer<typeof offer>
 
 export const packsContract = {
   state: reads('cashier').input(ofEvent).output(eventIterator(packState)),
-  /** Saves this till's pack now, before its time if need be. */
+  /** Saves this till's pack now, ahead of schedule if necessary. */
   save: writes('cashier').input(ofEvent).output(done).errors(refusing('NOT_FOUND', 'DISK_FAILED')),
-  /** Prints the saved pack, also without the cluster. Answers at once. */
+  /** Prints the saved pack, even without the cluster. Returns immediately. */
   print: reads('cashier').input(ofEvent).output(done).errors(refusing('NOT_FOUND', 'NO_PRINTER')),
-  /** Divides the seats among the windows that are running now. Earlier papers no longer hold. */
+  /** Divides the seats among the sales tills that are running now. Earlier printouts become invalid. */
   divide: writes('manager')
     .input(ofEvent)
     .output(done)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE', 'DISK_FAILED')),
   setRules: writes('manager').input(packRules.partial()).output(done).errors(refusing('EDITED_MEANWHILE')),
 
-  /** The blanks that were typed in, by number, live. */
+  /** A live list of the manual tickets entered, by number. */
   blanks: reads('cashier')
     .input(ofEvent)
     .output(eventIterator(z.looseObject({ blanks: z.array(enteredManualTicket) }))),
-  /** What a blank with this seat, such as `F 12`, may have been sold as. No seat means a standing place. */
+  /** The possible places and prices for a manual ticket with this seat, such as `F 12`. An empty seat means a standing place. */
   offers: reads('cashier')
     .input(ofEvent.extend({ seat: z.string().max(40) }))
     .output(z.looseObject({ offers: z.array(offer) })),
-  /** Books a blank, also after sales have ended. Resending `orderId` retries the same booking. */
+  /** Records a manual ticket, even after sales have ended. Resending `orderId` retries the same booking. */
   enter: writesStep('price-changed')
     .input(
       ofEvent.extend({
@@ -92,7 +95,7 @@ export const packsContract = {
         blank: z.number().int().min(1).max(99_999),
         choice,
         method,
-        /** What was taken, with the fee, if that is not the chosen price. Only a manager may give it. */
+        /** The amount taken, including the fee, if it differs from the chosen price. Only a manager may set it. */
         paidMinor: amountMinor.optional(),
       }),
     )
@@ -114,7 +117,7 @@ export const packsContract = {
     ),
 }
 
-/** These read only the till's disk. They need a cashier, unless the till is without its cluster. */
+/** These only read the till's disk. They require a cashier, unless the till is cut off from its cluster. */
 export const savedPacksContract = {
   packs: reads('anyone').output(
     z.looseObject({ packs: z.array(z.looseObject({ eventId: z.string(), title: z.string() })) }),

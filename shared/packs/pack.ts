@@ -4,9 +4,9 @@ import type { TerminalStatus } from '../base/system-contract'
 import type { Topology } from '../computers/topology'
 
 export const packRules = z.strictObject({
-  /** How long before a start the tills save its pack. */
+  /** How long before a performance the tills save its pack. */
   minutesBefore: z.number().int().min(15).max(1_440),
-  /** How many blank tickets each window gets. */
+  /** How many manual tickets each sales till gets. */
   blanks: z.number().int().min(1).max(99),
   prints: z.boolean(),
   /** Tills that get no seats, such as those in the office and at the door. */
@@ -16,11 +16,11 @@ export type OfflinePackRules = z.infer<typeof packRules>
 
 export const usualPackRules: OfflinePackRules = { minutesBefore: 90, blanks: 20, prints: false, notWindows: [] }
 
-/** Whether the till is without its cluster. Nobody can sign in then, so its packs open without that. */
+/** Whether the till is cut off from its cluster. Signing in is then impossible, so its packs open without it. */
 export function isDown(status: TerminalStatus | undefined, topology: Topology | undefined): boolean {
   const { phase, starting, notStarted, nodes = [] } = status ?? {}
   const causes = nodes.flatMap(({ cause }) => cause?.code ?? [])
-  // An admin shuts a till out because it is in the wrong hands.
+  // A till whose access was revoked may be in the wrong hands.
   if (causes.includes('shut-out')) return false
   const isWaiting = phase === 'starting' && typeof starting === 'object' && starting.code === 'start.waiting'
   const reachesNoNode = phase === 'kept-out' && causes.length > 0

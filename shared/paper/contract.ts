@@ -7,7 +7,7 @@ import { order } from '../orders/order'
 import { printerAddress, printerSettings, printerSystem } from './printer'
 import { installedPrinter, rollPaper, sheetPaper, stockPaper, systemPrinterSettings } from './system-printer'
 
-/** What keeps a printer from printing. */
+/** The problems that can stop a printer. */
 const problem = z.enum([
   'off',
   'slow',
@@ -24,7 +24,7 @@ const problem = z.enum([
   'needs-desktop',
 ])
 
-/** Names a paper of the drawer: a shift's Z report, X report or provisional count, or a movement's slip. */
+/** Identifies a cash drawer document: a shift's Z report, X report or provisional count, or a cash movement slip. */
 const drawerPaperName = z.discriminatedUnion('is', [
   z.strictObject({ is: z.enum(['z', 'x', 'provisional']), shift: shiftMark }),
   z.strictObject({ is: z.literal('slip'), day: businessDay, number: z.number().int().min(1) }),
@@ -32,9 +32,9 @@ const drawerPaperName = z.discriminatedUnion('is', [
 export type DrawerDocumentName = z.infer<typeof drawerPaperName>
 
 /**
- * A print job of an order: tickets, gift cards, then the receipt. `printed` pieces are certainly out, and up to `sent` may
- * be. `unsure`: the terminal or the connection failed midway, so a person has to check. `failed`: none of the rest was
- * sent. Neither is retried automatically.
+ * An order's print job: tickets, gift cards, then the receipt. The first `printed` pieces have definitely been printed,
+ * and up to `sent` may have been. `unsure`: the terminal or the connection failed midway, so someone has to check.
+ * `failed`: none of the remaining pieces was sent. Neither is retried automatically.
  */
 const job = z.looseObject({
   jobId: z.string(),
@@ -48,7 +48,7 @@ const job = z.looseObject({
   printed: z.number(),
   state: z.enum(['waiting', 'printing', 'printed', 'unsure', 'failed']),
   problem: problem.optional(),
-  /** The job is for this paper instead. `orderId` is then empty, and `number` is the paper's. */
+  /** Set if the job prints a cash drawer document instead. `orderId` is then empty, and `number` is the document's number. */
   drawerPaper: drawerPaperName.optional(),
 })
 export type PrintJobStatus = z.infer<typeof job>
@@ -57,20 +57,20 @@ const printerView = z.looseObject({
   /** `none`: this terminal has no printer; `unknown`: the printer has not been queried since the terminal started. */
   state: z.enum(['none', 'unknown', 'ready', ...problem.options]),
   paperLow: z.boolean(),
-  /** The till's operating system, which decides what its ports are called. */
+  /** The till's operating system, which determines its port names. */
   system: printerSystem,
-  /** As the printer has named itself. */
+  /** The model name reported by the printer. */
   model: z.string().optional(),
   settings: printerSettings.optional(),
   systemPrinter: systemPrinterSettings.optional(),
-  /** The printer of the system whose problem `state` is. */
+  /** The system printer that `state` refers to. */
   name: z.string().optional(),
 })
 export type PrinterView = z.infer<typeof printerView>
 
 /**
- * `opened`: a printer that answers got the pulse, and carries it out at once. `unconfirmed`: the pulse was sent, but the
- * printer tells nothing. `shut`: no pulse was sent, and none will follow.
+ * `opened`: a responsive printer received the pulse and acts on it immediately. `unconfirmed`: the pulse was sent, but
+ * the printer gives no feedback. `shut`: no pulse was or will be sent.
  */
 const drawerOutcome = z.enum(['opened', 'unconfirmed', 'shut'])
 export type DrawerOutcome = z.infer<typeof drawerOutcome>
@@ -78,7 +78,7 @@ export type DrawerOutcome = z.infer<typeof drawerOutcome>
 const desk = z.looseObject({
   printer: printerView,
   jobs: z.array(job),
-  /** When the cash drawer last stayed shut although it should have opened. Absent once it opens again. */
+  /** When the cash drawer last failed to open. Cleared once it opens again. */
   drawerShutAt: z.string().optional(),
 })
 export type PrintStatus = z.infer<typeof desk>
@@ -104,9 +104,9 @@ const systemPrinter = z.strictObject({
 
 const namedPrinters = z.array(z.looseObject({ name: z.string(), label: z.string() }))
 const listedPrinters = z.looseObject({
-  /** Absent where the host cannot print on the system's printers. */
+  /** Absent if the host cannot use the system's printers. */
   printers: namedPrinters.optional(),
-  /** The queues that a roll printer can be behind. Absent if the print service does not answer. */
+  /** The print queues that could serve a roll printer. Absent if the print service does not respond. */
   queues: namedPrinters.optional(),
 })
 export type ListedPrinters = z.infer<typeof listedPrinters>
@@ -119,9 +119,9 @@ const cannotPrint = refusing('NO_PRINTER', 'NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDE
 const ticketKeysOf = z.looseObject({
   terminalId: z.string(),
   name: z.string(),
-  /** These are the keys of the terminal that answers the call. */
+  /** These keys belong to the terminal that is handling the call. */
   isOwn: z.boolean(),
-  /** The newest first. The terminal signs with that one, unless it was revoked. */
+  /** Newest first. The terminal signs with the newest key, unless it was revoked. */
   keys: z.array(
     z.looseObject({
       publicKey: z.string(),
@@ -137,22 +137,22 @@ export type TicketKeysOf = z.infer<typeof ticketKeysOf>
 export const revocationReason = z.string().trim().min(1).max(300)
 
 /**
- * Tickets, receipts and invoices: this terminal's printers, its drawer, and documents. The terminal that carries
- * out a sale or a step prints its paper automatically, without a call from the page: the tickets of a collected
- * reservation, an exchange or a swap, or a refund's receipt.
+ * This terminal's printers and cash drawer, and its tickets, receipts and invoices. The terminal that carries out a sale
+ * or step prints its documents automatically, without a call from the page. This includes refund receipts and the tickets
+ * for a collected reservation, exchange or swap.
  */
 export const paperContract = {
-  /** The printer and what it prints, live. */
+  /** The live state of the printer and its jobs. */
   jobs: reads('cashier').input(z.strictObject({ resume })).output(feedOf(desk, desk)),
 
-  /** Prints an order's receipt, as a copy if its original is out. */
+  /** Prints an order's receipt, marked as a copy if the original has already been printed. */
   printReceipt: reads('cashier')
     .input(z.strictObject({ orderId: id }))
     .output(z.looseObject({ jobId: z.string() }))
     .errors(cannotPrint),
   /**
-   * Raises the issue number of these tickets, so that the door accepts only the new paper. If this terminal has a
-   * printer, prints them marked as a reprint. The page generates `operationId`, as for every step on an order.
+   * Increments the issue number of these tickets, so that only the new printout is accepted at the door. If this terminal
+   * has a printer, prints them marked as a reprint. The page generates `operationId`, as for every step on an order.
    */
   reprint: writesStep('reprint')
     .input(z.strictObject({ orderId: id, operationId: id, places }))
@@ -188,13 +188,13 @@ export const paperContract = {
         orderId: id,
         what: documentKind,
         places: places.optional(),
-        /** For a refund's receipt: its number. Without one it is the last. */
+        /** The number of a refund receipt. Defaults to the latest. */
         receipt: id.optional(),
       }),
     )
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
     .errors(refusing('NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'TICKET_KEY_REVOKED')),
-  /** The tickets of several orders in one document, three on an A4 page. */
+  /** The tickets of several orders in one document, three to an A4 page. */
   sheets: reads('cashier')
     .input(
       z.strictObject({
@@ -208,25 +208,26 @@ export const paperContract = {
     .errors(refusing('NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'TICKET_KEY_REVOKED')),
 
   /**
-   * Prints a paper of the drawer. Z reports, provisional counts and slips print by themselves; if that job is not done,
-   * this retries it. Whatever follows the original is marked as a copy. An X report is recorded as `drawers.interim` is.
+   * Prints a cash drawer document. Z reports, provisional counts and slips print automatically, and this retries that job
+   * if it is unfinished. Every print after the original is marked as a copy. An X report is recorded in the same way as
+   * by `drawers.interim`.
    */
   printDrawerPaper: writes('cashier')
     .input(z.strictObject({ operationId: id, paper: drawerPaperName }))
     .output(z.looseObject({ jobId: z.string() }))
     .errors(refusing('NO_PRINTER', 'NOT_FOUND', 'SHIFT_IS', 'DISK_FAILED')),
-  /** The same paper on A4, as base64. It is the original if that has not been printed. */
+  /** The same document on A4, as base64. It counts as the original if none has been printed yet. */
   drawerPdf: writes('cashier')
     .input(z.strictObject({ operationId: id, paper: drawerPaperName }))
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
     .errors(refusing('NOT_FOUND', 'SHIFT_IS', 'DISK_FAILED')),
 
-  /** Prints something on each printer of this terminal. */
+  /** Prints a test page on each of this terminal's printers. */
   testPage: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({}))
     .errors(refusing('NO_PRINTER')),
-  /** Prints a ticket that admits nobody. A till that cannot print answers with it as a PDF. */
+  /** Prints a test ticket that is not valid for admission. A till that cannot print returns it as a PDF. */
   testTicket: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({ base64: z.string().optional() })),
@@ -235,7 +236,7 @@ export const paperContract = {
     .input(z.strictObject({ operationId: id, reason: z.string().trim().min(1).max(300) }))
     .output(z.looseObject({ opened: z.boolean(), outcome: drawerOutcome }))
     .errors(refusing('NO_PRINTER')),
-  /** The printers that this computer's system lists. */
+  /** The printers listed by this computer's operating system. */
   systemPrinters: reads('manager').input(z.strictObject({})).output(listedPrinters),
   /** Sets all printers of this terminal, and what they print automatically. `null` removes its roll printer. */
   setPrinter: writes('manager')
@@ -265,7 +266,7 @@ export const paperContract = {
     )
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Generates a new key for this terminal. An admin must be signed in at it. */
+  /** Generates a new key for this terminal. An admin must be signed in there. */
   renewTicketKey: writes('admin')
     .input(z.strictObject({ operationId: id }))
     .output(z.looseObject({}))

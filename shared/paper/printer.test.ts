@@ -7,14 +7,14 @@ it.each([
   ['linux', ['/dev/usb/lp0', '/dev/lp1', '/dev/ttyUSB0']],
   ['macos', ['/dev/cu.usbserial-1410', '/dev/cu.TM-P20_001']],
   ['windows', ['COM3', 'com12', 'LPT1', '\\\\computer\\Receipt', '\\\\10.0.0.7\\Bon Süd']],
-])('knows the ports of %s', (system, paths) => {
+])('recognises the ports of %s', (system, paths) => {
   for (const path of paths) expect(systemsOf(path), path).toEqual([system])
 })
 
 it.each([
   ...['/dev/sda', '/etc/passwd', '/dev/usb/../sda', '/dev/lp0/../mem', '/dev/cu.a/../disk0', '/dev/lp0\n'],
   ...['COM3.txt', 'COM0', 'C:\\COM3', 'NUL', '\\\\.\\C:', '\\\\?\\C:', '\\\\computer\\C$\\boot.ini'],
-])('does not take %j for a port', path => {
+])('does not accept %j as a port', path => {
   expect(printerAddress.safeParse({ kind: 'device', path }).success).toBe(false)
 })
 

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { networkAddress } from '../base/network-address'
 import { installedPrinter } from './system-printer'
 
-/** What each system calls the ports that a printer can be on. Settings can name no other file or device. */
+/** The printer port names on each operating system. Settings cannot refer to any other file or device. */
 export const portNames = {
   linux: /^\/dev\/((usb\/)?lp\d{1,3}|tty(USB|ACM|S)\d{1,3})$/,
   macos: /^\/dev\/cu\.[\w.-]{1,100}$/,
@@ -11,7 +11,7 @@ export const portNames = {
 export const printerSystem = z.enum(['linux', 'macos', 'windows'])
 export type PrinterSystem = z.infer<typeof printerSystem>
 
-/** A printer that a Windows computer shares. It is reached through the spooler, so it can never be a file. */
+/** A printer shared by a Windows computer. It is accessed through the spooler, so it can never be a file. */
 const shareName = /^\\\\[\p{L}\d][\p{L}\d._-]{0,252}\\[^\\/,\p{Cc}]{1,220}$/u
 export const isShare = (name: string): boolean => shareName.test(name)
 
@@ -28,7 +28,7 @@ const queue = z.looseObject({ kind: z.literal('queue'), name: installedPrinter.s
 /** Where a till's roll printer is: on a raw network port (9100 by default), on a local port or share, or behind a queue. */
 export const printerAddress = z.discriminatedUnion('kind', [network, device, queue])
 export type PrinterAddress = z.infer<typeof printerAddress>
-/** An address that the till opens itself. */
+/** An address that the till opens directly. */
 export type DirectAddress = Exclude<PrinterAddress, { kind: 'queue' }>
 
 /** How the till reaches an address. A share is a print queue on another computer. */
@@ -38,21 +38,22 @@ export const routeTo = (address: PrinterAddress): PrinterAddress =>
 /** A terminal's printer, and what it prints automatically after a sale. */
 export const printerSettings = z.looseObject({
   address: printerAddress,
-  /** The paper's width. */
+  /** The paper width. */
   widthMm: z.union([z.literal(58), z.literal(80)]),
-  /** The letters in a line of 80 mm. Absent: as the printer's model has them, or 48 if it does not tell. */
+  /** Characters per line on 80 mm paper. Defaults to the value for the printer's model, or 48 if the model is not reported. */
   columns: z.union([z.literal(42), z.literal(48)]).optional(),
   printsTickets: z.boolean(),
   printsReceipt: z.boolean(),
-  /** The drawer is connected to the printer, and opens when cash is taken or given back. */
+  /** The drawer is connected to the printer, and opens when cash is taken or refunded. */
   opensDrawer: z.boolean(),
 })
 export type PrinterSettings = z.infer<typeof printerSettings>
 
 /**
- * The settings in a till's record. Release 0.11.0 cannot read a record whose `address` is anything but a network address
- * or a Linux device. Any other is stored as `actualAddress`, and `address` then names a device that no computer has. So a
- * till that goes back to 0.11.0 reports its printer as off and keeps the jobs, and choosing a printer there replaces both.
+ * The settings as stored in a till's record. Release 0.11.0 cannot read a record unless its `address` is a network
+ * address or a Linux device. Any other address is stored as `actualAddress`, with `address` set to a device that does not
+ * exist. A till downgraded to 0.11.0 therefore reports its printer as off and keeps the jobs, and choosing a printer
+ * there replaces both fields.
  */
 export const storedPrinter = printerSettings.extend({ actualAddress: printerAddress.optional() })
 type StoredPrinter = z.infer<typeof storedPrinter>

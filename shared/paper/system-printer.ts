@@ -1,17 +1,17 @@
 import { z } from 'zod'
 
-/** The smallest ticket has room for a code that a printer with 203 dots to the inch still prints clearly. */
+/** The smallest ticket size still fits a code that prints clearly at 203 dpi. */
 export const stockMm = { least: 50, leastLong: 85, most: 300 }
 const side = z.number().min(stockMm.least).max(stockMm.most).multipleOf(0.1)
 
 export const rollPaper = z.looseObject({ kind: z.literal('roll'), widthMm: z.literal([58, 80]) })
 export const sheetPaper = z.looseObject({ kind: z.literal('sheet'), size: z.enum(['A4', 'Letter']) })
-/** Tickets that are cut or perforated already. `widthMm` runs across the printer, as its driver has it. */
+/** Pre-cut or perforated ticket stock. `widthMm` is measured across the printer, as in its driver. */
 export const stockPaper = z
   .looseObject({ kind: z.literal('stock'), widthMm: side, heightMm: side })
   .refine(({ widthMm, heightMm }) => Math.max(widthMm, heightMm) >= stockMm.leastLong)
 
-/** A printer by the name that the operating system lists, and the paper in it. */
+/** A printer, by its name in the operating system, and the paper loaded in it. */
 export const installedPrinter = z.looseObject({
   name: z.string().regex(/^\P{Cc}{1,260}$/u),
   paper: z.discriminatedUnion('kind', [rollPaper, sheetPaper, stockPaper]),
@@ -19,11 +19,11 @@ export const installedPrinter = z.looseObject({
 export type InstalledPrinter = z.infer<typeof installedPrinter>
 export type SystemPaper = InstalledPrinter['paper']
 
-/** What a till prints through the operating system. */
+/** Settings for printing through the operating system. */
 export const systemPrinterSettings = z.looseObject({
   /** Prints tickets and gift cards. */
   tickets: installedPrinter,
-  /** Prints all other papers. Absent: they go to the till's `printer`, or are not printed if it has none. */
+  /** Prints all other documents. If absent, they go to the till's `printer`, or are not printed if it has none. */
   receipts: installedPrinter
     .extend({ paper: z.discriminatedUnion('kind', [rollPaper, sheetPaper]) })
     .optional(),

@@ -10,6 +10,6 @@ export interface TillPrinters {
 export const hasTicketPrinter = (till: TillPrinters | undefined): boolean =>
   (till?.systemPrinter ?? till?.printer) !== undefined
 
-/** Whether the till can print receipts, slips and reports. They do not fit ticket stock. */
+/** Whether the till can print receipts, slips and reports, which do not fit on ticket stock. */
 export const hasReceiptPrinter = (till: TillPrinters | undefined): boolean =>
   (till?.systemPrinter?.receipts ?? till?.printer) !== undefined

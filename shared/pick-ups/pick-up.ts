@@ -10,33 +10,34 @@ export const pickUp = z.looseObject({
   number: z.string(),
   name: z.string().optional(),
   phone: z.string().optional(),
-  /** For somebody on a guest list; may be empty. */
+  /** Set for someone on a guest list. May be empty. */
   guestOf: z.string().optional(),
   note: z.string().optional(),
-  /** Those for the performance that was asked about. */
+  /** The places for the requested performance. */
   places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
-  /** How many more tickets the order has. */
+  /** How many other tickets the order has. */
   otherTickets: z.number(),
-  /** What else the guest has bought. A gift card has no name. */
+  /** The customer's other purchases. Gift cards have no name. */
   goods: z.array(z.looseObject({ name: z.string().optional(), count: z.number() })).optional(),
   currency: z.string(),
   dueMinor: z.number(),
   /**
-   * `unpaid` does not expire: it has an invoice, a deposit or an open card payment. `outdated`: the tickets have changed
-   * since the envelope was printed. `in`: the door has let the party in. `delivered`: it got its tickets in another way.
+   * `unpaid`: does not expire, because it has an invoice, a deposit or a pending card payment. `outdated`: the tickets
+   * have changed since the envelope was printed. `in`: the party has been admitted. `delivered`: the party got its
+   * tickets another way.
    */
   state: z.enum(['reserved', 'unpaid', 'unprinted', 'outdated', 'printed', 'collected', 'in', 'delivered']),
   reservedUntil: instant.optional(),
-  /** How many of them a door has let in. */
+  /** How many of the party have been admitted. */
   came: z.number().optional(),
-  /** A reservation of house seats: a release puts them back on hold. */
+  /** A reservation of house seats, which go back on hold if it is released. */
   isOfHold: z.boolean().optional(),
   called: deed.optional(),
-  /** The wish on a waiting list for which this reservation is the offer. */
+  /** The waiting-list entry that this reservation was offered to. */
   wish: z.object({ eventId: z.string(), username: z.string() }).optional(),
-  /** The guest with this offer stands in the foyer. */
+  /** The customer with this offer is in the foyer. */
   isHere: z.boolean().optional(),
-  /** What the waiting list has noted of a call about this offer. */
+  /** The outcome of a call about this offer, as recorded on the waiting list. */
   answer: callOutcome.optional(),
   collected: deed.optional(),
 })
@@ -56,7 +57,10 @@ export const isOverdue = ({ state, reservedUntil = '' }: Collection, nowMs: numb
 const quarterMs = 15 * 60_000
 const dayMs = 86_400_000
 
-/** A reservation's next end: a day later, but at most the start. From the start on, a quarter of an hour later. */
+/**
+ * A reservation's extended deadline: a day later, but no later than the start. Once the start is reached, it is extended
+ * by a quarter of an hour.
+ */
 export function extendedMs(untilMs: number, startMs: number, nowMs: number): number {
   const fromMs = Math.max(untilMs, nowMs)
   return fromMs < startMs ? Math.min(startMs, fromMs + dayMs) : fromMs + quarterMs

@@ -20,11 +20,11 @@ const promoter = z.looseObject({
 })
 export type Promoter = z.infer<typeof promoter>
 
-/** Tickets sold, how many of them were comps, and the money that was kept. */
+/** Tickets sold, how many of them were comps, and the net takings. */
 const sales = z.looseObject({ tickets: z.number(), comps: z.number(), keptMinor: z.number() })
 export type PromoterSales = z.infer<typeof sales>
 
-/** An event with all its sales, those of one business day, and those of the day before. */
+/** An event with its sales in total, on one business day, and on the day before. */
 const ownEvent = z.looseObject({
   eventId: z.string(),
   name: z.string(),
@@ -39,7 +39,7 @@ const ownEvent = z.looseObject({
 })
 export type OwnEvent = z.infer<typeof ownEvent>
 
-/** The places of the quota that one ticket type sells in one area, in the order in which they are sold. */
+/** The quota's places for one ticket type in one area, in the order in which they are sold. */
 const quotaPart = z.looseObject({
   areaId: z.string(),
   areaName: z.string(),
@@ -50,7 +50,7 @@ const quotaPart = z.looseObject({
 })
 export type QuotaPart = z.infer<typeof quotaPart>
 
-/** An order on an invoice to the promoter. */
+/** An order invoiced to the promoter. */
 const quotaOrder = z.looseObject({
   number: z.string(),
   status: orderState,
@@ -62,21 +62,21 @@ export type QuotaOrder = z.infer<typeof quotaOrder>
 
 const eventInDetail = z.looseObject({
   event: ownEvent,
-  /** Rows of the reports `settlement` and `pace`. */
+  /** Rows of the `settlement` and `pace` reports. */
   prices: z.array(z.record(z.string(), z.union([z.string(), z.number(), z.null()]))),
   pace: z.array(z.object({ days: z.number(), sold: z.number() })),
-  /** The closed settlements that have this event, and no event of anybody else. */
+  /** The closed settlements that include this event and no other promoter's events. */
   settlements: z.array(draft.extend({ at: z.string() })),
   quota: z.array(quotaPart),
-  /** The newest first. */
+  /** Newest first. */
   orders: z.array(quotaOrder),
 })
 export type EventInDetail = z.infer<typeof eventInDetail>
 
-/** How many places of a quota one order takes. */
+/** The maximum number of quota places in one order. */
 export const quotaPlacesAtOnce = 40
 
-/** A ticket type of a promoter's coming event: how many of its places are in the quota, and how many are free. */
+/** A ticket type for a promoter's upcoming event, with how many of its places are in the quota and how many are available. */
 const quotaRow = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -88,13 +88,16 @@ const quotaRow = z.looseObject({
 })
 export type QuotaRow = z.infer<typeof quotaRow>
 
-/** How managers make people promoters, and give them quotas. */
+/** Lets managers appoint promoters and give them quotas. */
 export const promotersContract = {
-  /** `presenters`: every name under *Promoter*. */
+  /** `presenters` lists every name entered under *Promoter*. */
   list: reads('manager').output(
     z.looseObject({ organisers: z.array(promoter), presenters: z.array(z.string()) }),
   ),
-  /** Makes a customer the promoter of a presenter's events, instead of any other's. A `password` replaces theirs. */
+  /**
+   * Makes a customer the promoter for the events of `presenter`, replacing any previous assignment. `password`, if given,
+   * replaces the customer's password.
+   */
   appoint: writes('manager')
     .input(
       z.strictObject({
@@ -109,11 +112,11 @@ export const promotersContract = {
     .input(z.strictObject({ username: nameId }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** The earliest event first. */
+  /** Earliest event first. */
   quotas: reads('manager')
     .input(z.strictObject({ presenter: z.string().max(160) }))
     .output(z.array(quotaRow)),
-  /** Blocks the last free places of a ticket type for the quota, or frees the quota's first, until it has `places`. */
+  /** Resizes the quota to `places`, by blocking the ticket type's last available places or releasing the quota's first ones. */
   setQuota: writes('manager')
     .input(
       z.strictObject({
@@ -130,17 +133,17 @@ export const promotersContract = {
 }
 
 /**
- * What a promoter may ask. Each call reads their right from the cluster, and is `FORBIDDEN` without it. Another
- * presenter's event is `NOT_FOUND`, like one that does not exist.
+ * The calls available to promoters. Each call checks the caller's rights in the cluster and fails with `FORBIDDEN` if
+ * they are missing. Another promoter's event is `NOT_FOUND`, as if it did not exist.
  */
 export const ownEventsContract = {
-  /** With today's sales, the earliest event first. */
+  /** The promoter's events with today's sales, earliest first. */
   list: reads('signed-in').output(z.array(ownEvent)).errors(refusing('REPORTS_NOT_READY')),
   read: reads('signed-in')
     .input(z.strictObject({ eventId: id }))
     .output(eventInDetail)
     .errors(refusing('NOT_FOUND', 'REPORTS_NOT_READY')),
-  /** Puts places of the quota on an invoice to the promoter. Resending the same `orderId` retries the same sale. */
+  /** Sells places from the quota on an invoice to the promoter. Resending the same `orderId` retries the same sale. */
   sell: writes('signed-in')
     .input(
       z.strictObject({

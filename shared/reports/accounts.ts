@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** The accounts that booking lines use, each with the number that it has until the venue names its own. */
+/** The accounts used in journal entries, with their default numbers. */
 export const usualAccounts = {
   cash: '1000',
   safe: '1010',
@@ -35,15 +35,15 @@ export const owedAccounts = ['ticketsOwed', 'giftsOwed', 'deposits', 'dueBack'] 
 export const accountLength = 40
 export const titleLength = 100
 
-/** What the accountant's program calls things. An empty or absent name stands for the usual one. */
+/** The names used in the accounting software. An empty or missing name falls back to the default. */
 export const chartOfAccounts = z.strictObject({
   numbers: z.record(z.enum(accountNames), z.string().trim().min(1).max(accountLength)),
   titles: z.partialRecord(z.enum(accountNames), z.string().trim().max(titleLength)),
-  /** Xero's name for the tax rate that adds nothing. */
+  /** Xero's name for the zero tax rate. */
   noTaxName: z.string().trim().max(titleLength),
 })
 export type ChartOfAccounts = z.infer<typeof chartOfAccounts>
 
-/** The venue's accounts: those that it has named, and the usual ones for the others. */
+/** The venue's accounts, with defaults for any that it has not set. */
 export const accountsOf = (named: Partial<AccountNumbers> = {}): AccountNumbers =>
   Object.fromEntries(accountNames.map(name => [name, named[name] ?? usualAccounts[name]])) as AccountNumbers

@@ -3,17 +3,17 @@ import { purposes } from '../customers/profile'
 
 const count = z.coerce.number().int().min(1)
 
-/** Which customers a list has. All conditions must hold. */
+/** Selects the customers for a list. All conditions must be met. */
 export const customerFilter = z
   .strictObject({
-    /** Their last answer to this is yes. */
+    /** Their latest answer for this consent purpose is yes. */
     consent: z.enum(purposes),
     leastSpentMinor: count,
     leastVisits: count,
     mostVisits: z.coerce.number().int().min(0),
-    /** Their last visit was within so many months. */
+    /** Their last visit was within this many months. */
     withinMonths: count.max(1_200),
-    /** Their last visit was longer ago, and they have no ticket for a coming performance. */
+    /** Their last visit was more than this many months ago, and they have no tickets for upcoming performances. */
     awayMonths: count.max(1_200),
     /** Their first visit was to one of the chosen performances. */
     visit: z.literal('first'),
@@ -21,7 +21,7 @@ export const customerFilter = z
   .partial()
 export type CustomerFilter = z.infer<typeof customerFilter>
 
-/** The reports about who comes. They have no means to reach anybody: only a mailing's file has those. */
+/** The audience reports. They contain no contact details, which appear only in mailing files. */
 export const audienceReports = {
   customers: {
     customerId: { heading: 'customerId', kind: 'text', isId: true },
@@ -32,13 +32,13 @@ export const audienceReports = {
     tickets: { heading: 'tickets', kind: 'count', isSummed: true },
     spent: { heading: 'spent', kind: 'money', isSummed: true },
   },
-  /** The sums of `customers`, however few of them are listed. */
+  /** The totals for `customers`, including any that are not listed. */
   audience: {
     customers: { heading: 'customers', kind: 'count' },
     once: { heading: 'cameOnce', kind: 'count' },
     returned: { heading: 'cameAgain', kind: 'count' },
     spent: { heading: 'spent', kind: 'money' },
-    /** To the filter's consent, or else to the newsletter. */
+    /** Customers who gave the consent named in the filter, which defaults to the newsletter. */
     saidYes: { heading: 'saidYes', kind: 'count' },
   },
   'first-visits': {

@@ -11,7 +11,7 @@ const sales = (day: string, count = 1) => [
 const filesOf = (layout: AccountingFileLayout, rows = sales('2027-01-02'), books = catalogues.en, currency = 'GBP') =>
   bookFiles(layout, rows, { chart, currency, books }).files.map(({ csv }) => csv.trimEnd().split('\r\n'))
 
-it('gives Xero net amounts and the tax apart, at a rate that adds nothing', () => {
+it('gives Xero net amounts at a zero rate, with the tax on separate lines', () => {
   expect(filesOf('xero')[0]).toEqual([
     '*Narration,*Date,Description,*AccountCode,*TaxRate,*Amount',
     'Box office BO-20270102-GBP,02 Jan 2027,Sale,1300,No VAT,12.00',
@@ -20,7 +20,7 @@ it('gives Xero net amounts and the tax apart, at a rate that adds nothing', () =
   ])
 })
 
-it('gives QuickBooks names, debits and credits, with commas and points even from German books', () => {
+it('gives QuickBooks names, debits and credits, with commas and decimal points even for German accounts', () => {
   expect(filesOf('quickbooks', undefined, catalogues.de)[0]).toEqual([
     'JournalNo,JournalDate,AccountName,Debits,Credits,Description,Name',
     'BO-20270102-GBP,01/02/2027,Kartenzahlungen,12.00,,Verkauf,',
@@ -40,13 +40,13 @@ it('names the rate where one account has several in a journal', () => {
   ])
 })
 
-it('writes net, tax and gross in the digits of the currency', () => {
+it('writes net, tax and gross with the currency’s decimal places', () => {
   expect(filesOf('journal', undefined, undefined, 'JPY')[0]?.[2]).toBe(
     "BO-20270102-JPY,2027-01-02,'=200,'=Sales,Sale: =1+1,20,-1000,-200,-1200",
   )
 })
 
-it('keeps each file within the program’s limit and balanced, even where one day is too long', () => {
+it('keeps each file balanced and within the program’s limit, even if a single day exceeds it', () => {
   const rows = [...sales('2026-12-30', 297), ...sales('2026-12-31', 700), ...sales('2027-01-01')]
   const files = filesOf('xero', rows)
   const sumOf = (lines: string[]) => lines.reduce((sum, line) => sum + Number(line.split(',')[5]), 0)
@@ -60,7 +60,7 @@ it('keeps each file within the program’s limit and balanced, even where one da
   expect(filesOf('quickbooks', rows).map(lines => lines.length)).toEqual([300, 706])
 })
 
-it('names the files after their period, also if its first and last days have no lines', () => {
+it('names the files after their period, even if its first and last days have no lines', () => {
   const period = { from: '2027-01-01', until: '2027-01-31' }
   const { stem } = bookFiles('xero', [], { chart, currency: 'EUR', books: catalogues.en }, period)
   expect(stem).toBe('bookings_2027-01-01_2027-01-31_EUR_xero')

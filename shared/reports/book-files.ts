@@ -20,7 +20,10 @@ export const usualNoTaxName = (currency: string): string => noTaxNames[currency]
 
 const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
-/** A program's import: commas and points in every language, no byte order mark, and `most` lines with the headings. */
+/**
+ * An import file for accounting software. It uses commas and decimal points in every language, has no byte order mark,
+ * and holds up to `most` lines including the headings.
+ */
 const forProgram =
   (most: number, headings: string, cells: (line: JournalLineBase, keeping: Keeping) => string[]): AccountingFileWriter =>
   (rows, keeping) =>
@@ -53,9 +56,9 @@ const writers: Record<AccountingFileLayout, AccountingFileWriter> = {
     '*Narration,*Date,Description,*AccountCode,*TaxRate,*Amount',
     ({ journal, day, text, account, netMinor }, { chart, currency, books }) => [
       books.exportText.bookings.narration(journal),
-      // With the month's name, no region takes the day for the month.
+      // Using the month's name stops any locale from confusing the day and the month.
       `${day.slice(8)} ${monthNames[Number(day.slice(5, 7)) - 1]} ${day.slice(0, 4)}`,
-      // Xero adds the tax of a line's rate, and the tax has its own lines already.
+      // Xero would add tax at the line's rate, but the tax already has its own lines.
       ...[text, account, chart.noTaxName || usualNoTaxName(currency)].map(csvText),
       amountText(netMinor, currency),
     ],
@@ -74,7 +77,10 @@ const writers: Record<AccountingFileLayout, AccountingFileWriter> = {
   ),
 }
 
-/** The accountant's files: one, unless the layout limits its lines. `stem` begins each name, and has the `period`, or else the days with lines. */
+/**
+ * The accounting export, which is a single file unless the layout has a line limit. Each file name starts with `stem`,
+ * which includes the `period`, or else the range of days that have lines.
+ */
 export function bookFiles(
   layout: AccountingFileLayout,
   rows: AccountingRows,

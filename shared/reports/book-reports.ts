@@ -4,7 +4,7 @@ const basisPoints = { heading: 'taxRate', kind: 'count' } as const
 
 /** The accountant's reports. */
 export const bookReports = {
-  /** bookings.ts gives these rows the venue's accounts and their words. */
+  /** bookings.ts adds the venue's accounts and the descriptions to these rows. */
   bookings: {
     day: { heading: 'day', kind: 'day' },
     account: text('account'),
@@ -13,7 +13,7 @@ export const bookReports = {
     what: text('what'),
     detail: text('name'),
   },
-  /** journal.ts gives these rows the venue's accounts and their words. `amount` includes `tax`. */
+  /** journal.ts adds the venue's accounts and the descriptions to these rows. `amount` includes `tax`. */
   journal: {
     day: { heading: 'day', kind: 'day' },
     account: text('account'),

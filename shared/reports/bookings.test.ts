@@ -13,7 +13,7 @@ const fileIn = (language: 'en' | 'de') => {
   return bookingsCsv(lines, 'CHF', books).split('\r\n')
 }
 
-it('writes the venue’s accounts into the accountant’s file, and keeps what people typed as text', () => {
+it('writes the venue’s accounts to the accounting export, and keeps user input as text', () => {
   expect(fileIn('en')).toEqual([
     '\uFEFFDate,Account,Tax rate (%),Amount (CHF),Text',
     '2026-11-20,6200,,1208.50,"Petty cash: #4 Tape; ""black"", wide"',
@@ -22,11 +22,11 @@ it('writes the venue’s accounts into the accountant’s file, and keeps what p
   ])
 })
 
-it('writes German books with semicolons and decimal commas', () => {
+it('writes German accounts with semicolons and decimal commas', () => {
   expect(fileIn('de')[2]).toBe("20.11.2026;'=8300;8,1;-1208,50;Erlöse aus Tickets")
 })
 
-it('writes the day of a performance as the books write their days', () => {
+it('writes a performance’s date in the same format as the other dates in the export', () => {
   const row = ['2026-11-20', 'tickets', 0, -1_00, 'tickets', 'Swan Lake, 2026-11-21']
   expect(bookingsOf([row], accountsOf({}), catalogues.de)[0]?.text).toBe(
     'Erlöse aus Tickets: Swan Lake, 21.11.2026',

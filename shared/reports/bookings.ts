@@ -4,10 +4,10 @@ import type { Account, AccountNumbers } from './accounts'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
 
-/** One line for the accountant. The lines of each day add up to zero. */
+/** One line of the accounting export. Each day's lines add up to zero. */
 interface AccountingEntry {
   day: string
-  /** The venue's own number or name. */
+  /** The venue's own account number or name. */
   account: string
   /** The rate of the tax that the amount includes, in hundredths of a percent; null where tax does not apply. */
   basisPoints: number | null
@@ -16,17 +16,17 @@ interface AccountingEntry {
   text: string
 }
 
-/** Returns a function that words what a line is about. */
+/** Returns a function that builds a line's description. */
 export function lineTexts(books: ExportWords) {
   const { accounts, movements, occasions } = books.exportText.bookings
   const texts: Record<string, string> = { ...accounts, ...movements, ...occasions }
-  // The line of a performance ends with its day.
+  // A performance's line ends with its date.
   const dated = (detail: string) => detail.replace(/(?<=, )\d{4}-\d\d-\d\d$/, day => exportedDay(day, books))
   return (what?: ReportValue, detail?: ReportValue) =>
     [texts[String(what)], dated(String(detail ?? ''))].filter(Boolean).join(': ')
 }
 
-/** The rows of the report `bookings`, with the venue's accounts and in the words of one language. */
+/** The rows of the `bookings` report, with the venue's accounts and in the given language. */
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
   accounts: AccountNumbers,
@@ -42,11 +42,11 @@ export function bookingsOf(
   }))
 }
 
-/** `8.1`, as a number of percent in the language's writing; empty where tax does not apply. */
+/** A percentage in the language's format, such as `8.1`. Empty if tax does not apply. */
 export const rateText = (basisPoints: number | null, { decimalMark }: ExportWords['format']): string =>
   basisPoints === null ? '' : String(basisPoints / 100).replace('.', decimalMark)
 
-/** The file for the accountant, in the language of the venue's books. */
+/** The accounting export, in the venue's accounting language. */
 export function bookingsCsv(bookings: readonly AccountingEntry[], currency: string, books: ExportWords): string {
   const { format, exportText } = books
   const { date, account, rate, amount, text } = exportText.bookings.columns

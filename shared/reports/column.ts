@@ -8,15 +8,18 @@ type Heading = keyof Catalogue['booksText']['headings']
 export interface ReportColumn {
   heading: Heading
   kind: ReportColumnKind
-  /** Its explanation, where that is not the usual one of its heading. */
+  /** The column's explanation, if it differs from the default for its heading. */
   means?: keyof Catalogue['booksText']['meanings']
   /** Identifies rows for other programs and for links, and is not shown. */
   isId?: boolean
   /** The column's total is meaningful, and is shown below the rows. */
   isSummed?: boolean
-  /** A page shows it only while some row has something in it. */
+  /** The column is only shown if at least one row has a value in it. */
   isRare?: boolean
-  /** People see it after this column. In a row it comes last, so that programs find the others where they were. */
+  /**
+   * The column is displayed after the named one. In the row data it comes last, so that existing columns keep their
+   * positions for other programs.
+   */
   follows?: string
 }
 
@@ -33,7 +36,7 @@ export const ofDate = {
   starts: { heading: 'performance', kind: 'instant', follows: 'event' },
 } as const
 
-/** Names a row that adds up dates of one production. Its first date tells two productions of one name apart. */
+/** The columns that identify a row of totals for one production. The first date distinguishes productions with the same name. */
 export const ofProduction = {
   productionId: id('productionId'),
   production: text('production'),

@@ -28,28 +28,28 @@ export const reportFilter = z.strictObject({
   /** The performances of a statement. */
   eventIds: z.array(id).max(mostSettled).optional(),
   eventType: z.string().max(60).optional(),
-  /** Only the reports `customers` and `audience` heed these. */
+  /** Only the `customers` and `audience` reports use these. */
   ...customerFilter.shape,
-  /** Ends the report `customers` after so many rows. */
+  /** The maximum number of rows in the `customers` report. */
   mostCustomers: z.number().int().min(1).optional(),
-  /** The name of a ticket type, in whichever event. Only the report `stock` heeds it. */
+  /** The name of a ticket type, in any event. Only the `stock` report uses it. */
   ticket: z.string().max(80).optional(),
   /** The fields below narrow the page to one bar of a report. */
   seller: nameId.optional(),
   terminalId: id.optional(),
   method: z.string().max(20).optional(),
-  /** A row of `by-goods`. Only the report `orders` heeds it. */
+  /** A row of `by-goods`. Only the `orders` report uses it. */
   extra: z.string().max(120).optional(),
-  /** Event, ticket type and price type with colons between them. Without the event: that price on every date. */
+  /** Event, ticket type and price type, separated by colons. Without the event, it matches that price on every date. */
   priceKey: z.string().max(400).optional(),
-  /** As the reports of a run name them. */
+  /** The names used in the run reports. */
   zone: z.string().max(80).optional(),
   priceName: z.string().max(80).optional(),
   /** The weekday of the performance. */
   playsOn: z.coerce.number().int().min(1).max(7).optional(),
-  /** Event, area and slot with colons between them: that seat, on every date with the plan of that event. */
+  /** Event, area and slot, separated by colons. Matches that seat on every date that uses the event's plan. */
   seat: z.string().max(400).optional(),
-  /** 1 is Monday; on the venue's clock. */
+  /** Monday is 1. Uses the venue's local time. */
   weekday: z.coerce.number().int().min(1).max(7).optional(),
   hour: z.coerce.number().int().min(0).max(23).optional(),
 })
@@ -63,20 +63,20 @@ const reportQuestion = z.strictObject({
 export type ReportQuestion = z.infer<typeof reportQuestion>
 
 const reportPage = z.looseObject({
-  /** Everything on the page is true at this revision of the cluster, which was reached at this instant. */
+  /** Everything on the page reflects this cluster revision, which was reached at `at`. */
   revision: z.number().int(),
   at: z.iso.datetime(),
   currency,
   /** Every currency with sales, the highest takings first. Amounts in different currencies are never added up. */
   currencies: z.array(currency),
-  /** In the order they were asked for; the columns of a row are those of `shared/reports/reports`. */
+  /** In the order requested. The columns of each row are defined in `shared/reports/reports`. */
   reports: z.array(z.looseObject({ name: z.enum(reportNames), rows: z.array(z.array(value)) })),
 })
 export type ReportPage = z.infer<typeof reportPage>
 
 /** The state of the reporting copy. */
 export const warehouseState = z.discriminatedUnion('phase', [
-  /** Nobody has asked for a report at this till yet, or the copy is being opened. */
+  /** No report has been requested at this till yet, or the copy is being opened. */
   z.looseObject({ phase: z.literal('opening') }),
   z.looseObject({ phase: z.literal('rebuilding'), done: z.number(), total: z.number() }),
   z.looseObject({ phase: z.literal('live'), revision: z.number() }),
@@ -93,29 +93,29 @@ const queryAnswer = z.looseObject({
 })
 export type QueryAnswer = z.infer<typeof queryAnswer>
 
-/** What was sold, from this till's reporting copy of the cluster. */
+/** Sales reports, read from this till's reporting copy of the cluster. */
 export const reportsContract = {
-  /** Everything a page shows, read at one revision: an answer for each question. Opens the copy at the first call. */
+  /** Reads all of a page's data at one revision, with one result per request. The first call opens the reporting copy. */
   read: reads('manager')
     .input(z.array(reportQuestion).min(1).max(5))
     .output(z.array(reportPage))
     .errors(refusing('REPORTS_NOT_READY')),
-  /** The copy's state, now and at each change. */
+  /** The copy's current state, followed by each change. */
   state: reads('manager').output(eventIterator(warehouseState)),
   /** Rebuilds the copy from the cluster. The sales themselves are untouched. */
   rebuild: reads('manager').input(z.strictObject({})).output(z.looseObject({})),
-  /** The accounts of the booking lines, as the venue names them. */
+  /** The venue's accounts for journal entries. */
   accounts: reads('manager').input(z.strictObject({})).output(chartOfAccounts),
   setAccounts: writes('manager')
     .input(z.strictObject({ seen: chartOfAccounts, wanted: chartOfAccounts }))
     .output(chartOfAccounts)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Closes this month and all before it for good, in every currency. Does nothing if it is closed already. */
+  /** Permanently closes this month and all earlier ones, in every currency. Does nothing if it is already closed. */
   closeMonth: writes('manager')
     .input(z.strictObject({ month }))
     .output(z.looseObject({}))
     .errors(refusing('MONTH_NOT_OVER', 'REPORTS_NOT_READY', 'HOUSE_NOT_RAISED', 'EDITED_MEANWHILE')),
-  /** The closed settlements with promoters, each followed by its supplements, and the letterhead of the next. */
+  /** The closed promoter settlements, each followed by its supplements, and the letterhead for the next one. */
   settlements: reads('manager')
     .input(z.strictObject({}))
     .output(
@@ -126,8 +126,8 @@ export const reportsContract = {
       }),
     ),
   /**
-   * Closes a settlement of these events, or a supplement if they are settled. The till takes only the terms and the
-   * currency from `seen`, works out the rest by itself, and refuses if it differs.
+   * Closes a settlement for these events, or a supplement if they are already settled. The till takes only the terms and
+   * currency from `seen`, recalculates the rest, and refuses if the result differs.
    */
   settle: writes('manager')
     .input(
@@ -137,7 +137,7 @@ export const reportsContract = {
         seen: draft,
         paidBy,
         witness: witness.optional(),
-        /** Refuses to pay more cash than the safe holds by the books. */
+        /** Refuse to pay out more cash than the safe's recorded balance. */
         unlessShort: z.boolean().optional(),
       }),
     )
@@ -154,7 +154,7 @@ export const reportsContract = {
     .input(z.strictObject({ seen: targets, wanted: targets }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Answers one SELECT over the copy, within ten seconds. */
+  /** Runs one SELECT against the copy, with a ten-second time limit. */
   query: reads('admin')
     .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))
     .output(queryAnswer)

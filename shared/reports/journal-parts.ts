@@ -1,10 +1,10 @@
 import { rateText } from './bookings'
 import { accountIn, type JournalLine, type Keeping } from './journal'
 
-/** A line as an accounting program posts it. The `netMinor` of each journal add up to zero. */
+/** A line as posted by accounting software. The `netMinor` values of each journal add up to zero. */
 export type JournalLineBase = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
 
-/** Net lines with their tax on lines of its own, in files of at most `most` lines. No journal spans two files. */
+/** Net lines with the tax on separate lines, in files of at most `most` lines. No journal spans two files. */
 export function postedFiles(lines: readonly JournalLine[], most: number, keeping: Keeping): JournalLineBase[][] {
   const journals = new Map<string, JournalLine[]>()
   for (const line of lines) {
@@ -31,7 +31,7 @@ function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Journa
       text: exportText.bookings.taxAt(rateText(line.basisPoints, format)),
       netMinor: (taxes.get(line.basisPoints)?.netMinor ?? 0) + line.taxMinor,
     })
-  // The programs' files have no column for the rate.
+  // These file formats have no column for the rate.
   const named = journal.map(line =>
     line.basisPoints !== null &&
     journal.some(
@@ -46,7 +46,10 @@ function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Journa
   return [...named, ...taxes.values()].filter(({ netMinor }) => netMinor !== 0)
 }
 
-/** Cuts a journal that no file can hold. Each part is balanced on the account of deposits, where these lines cancel out. */
+/**
+ * Splits a journal that is too long for one file. Each part is balanced against the deposits account, where the balancing
+ * lines cancel out.
+ */
 function inParts(journal: JournalLineBase[], most: number, keeping: Keeping): JournalLineBase[][] {
   const [first] = journal
   if (!first || journal.length <= most) return [journal]

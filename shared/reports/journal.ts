@@ -4,9 +4,9 @@ import { lineTexts } from './bookings'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
 
-/** One line of a journal. A debit is positive, and the `amountMinor` of each journal add up to zero. */
+/** One line of a journal. Debits are positive, and the `amountMinor` values of each journal add up to zero. */
 export interface JournalLine {
-  /** Such as `BO-20261120-EUR`. The corrections of closed months have a journal of their own, which ends in `-C`. */
+  /** Such as `BO-20261120-EUR`. Corrections to closed months go in a separate journal ending in `-C`. */
   journal: string
   day: string
   account: string
@@ -19,7 +19,7 @@ export interface JournalLine {
   amountMinor: number
 }
 
-/** How one venue writes the books of one currency. */
+/** A venue's bookkeeping settings for one currency. */
 export interface Keeping {
   chart: ChartOfAccounts
   currency: string
@@ -31,7 +31,7 @@ export const accountIn = (account: Account, { chart, books }: Keeping) => ({
   accountName: chart.titles[account] || books.exportText.bookings.accounts[account],
 })
 
-/** The rows of the report `journal`, with the venue's accounts and in the words of one language. */
+/** The rows of the `journal` report, with the venue's accounts and in the given language. */
 export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Keeping): JournalLine[] {
   const { currency, books } = keeping
   const textOf = lineTexts(books)
@@ -49,7 +49,7 @@ export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Ke
   }))
 }
 
-/** The rows of the report `journal`, added up for each account that has any. */
+/** The rows of the `journal` report, totalled for each account that has any. */
 export function totalsByAccount(rows: readonly (readonly ReportValue[])[], keeping: Keeping) {
   const totals = new Map<unknown, { amountMinor: number; taxMinor: number }>()
   for (const [, account, , amount, , , tax] of rows) {

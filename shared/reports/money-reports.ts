@@ -11,9 +11,12 @@ const toPayBack = {
   mischarged: { ...sum('chargedInError', 'money'), isRare: true },
 }
 
-/** The reports of how money came in, where it is, and to whom it is owed. */
+/** Reports on how money came in, where it is, and who it is owed to. */
 export const moneyReports = {
-  /** `net` is what reached the drawers and the bank. A gift card brought its money when it was sold, so spending it stands apart. */
+  /**
+   * `net` is the money that reached the drawers and the bank. A gift card's money came in when it was sold, so gift card
+   * spending is shown separately.
+   */
   received: {
     method: text('method'),
     payments: sum('payments', 'count'),
@@ -29,7 +32,7 @@ export const moneyReports = {
     refunds: sum('givenBack', 'money'),
     net: sum('balance', 'money'),
   },
-  /** What people paid for beside tickets. Deposits count below zero when they are used or given back. */
+  /** Payments for anything other than tickets. Deposits are negative when they are used or refunded. */
   'by-goods': {
     what: text('what'),
     pieces: sum('pieces', 'count'),
@@ -37,14 +40,14 @@ export const moneyReports = {
     refunds: sum('givenBackOrUsed', 'money'),
     net: sum('balance', 'money'),
   },
-  /** Each order's donations on each day, with the refunds that were left to the venue, and less what went back. */
+  /** Donations per order and day, including donated refunds and net of any that were refunded. */
   donors: {
     day: { heading: 'day', kind: 'day' },
     ...buyer,
     ofRefunds: { ...sum('leftOfRefunds', 'money'), isRare: true },
     amount: sum('amount', 'money'),
   },
-  /** Money as it changed hands, so with its rounding, and with cards that were charged in error. */
+  /** Money as it actually changed hands, including cash rounding and cards charged in error. */
   'by-shift': {
     shift: { heading: 'shift', kind: 'count' },
     terminal: id('till'),

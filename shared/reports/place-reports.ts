@@ -24,7 +24,7 @@ const atDoor = {
 
 /** The reports that count places: sold, left, and used at the door. */
 export const placeReports = {
-  /** What the filter offers. */
+  /** The performances offered in the filter. */
   performances: {
     productionId: id('productionId'),
     eventId: id('eventId'),
@@ -79,7 +79,10 @@ export const placeReports = {
     left: sum('left', 'count'),
     unpriced,
   },
-  /** The data for the map of `seats`, packed: 50,000 rows would be processed one by one on their way to the page. */
+  /**
+   * The seating plan data for `seats`. It is packed, because 50,000 rows would otherwise be processed one by one on their
+   * way to the page.
+   */
   'seats-packed': {
     areaId: id('areaId'),
     standing: text('soldReservedOr'),

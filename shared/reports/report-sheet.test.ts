@@ -15,7 +15,7 @@ const told: ExportableReport = {
   at: '2026-11-20T18:42:09.000Z',
 }
 
-/** What a spreadsheet finds in the file: each cell with its value as it is stored, and its format. */
+/** Reads the file as a spreadsheet would, returning each cell's stored value and format. */
 async function opened(report: ExportableReport) {
   const file = await writeWorkbook([sheetOf(report)]).toBlob()
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()))
@@ -67,7 +67,7 @@ describe('a report as a sheet', () => {
     expect(yen.cells.get('E5')).toMatchObject({ value: 9_050, format: '[$¥]#,##0;-[$¥]#,##0' })
   })
 
-  it('has days and times as dates, on the clock of the venue', async () => {
+  it('stores days and times as dates in the venue’s local time', async () => {
     const { cells } = await opened({ ...told, rows: [row] })
     // Days since 1899-12-30: 2026-07-20 19:30.
     expect(cells.get('B5')).toMatchObject({ value: 46_223 + 19.5 / 24, format: 'yyyy-mm-dd hh:mm' })
@@ -75,12 +75,12 @@ describe('a report as a sheet', () => {
     expect(days.cells.get('A5')).toMatchObject({ value: 46_223, format: 'yyyy-mm-dd' })
   })
 
-  it.each(['=1+1', '+49 30', '-2 for 1', '@home', '<b>&"'])('keeps %j a text', async name => {
+  it.each(['=1+1', '+49 30', '-2 for 1', '@home', '<b>&"'])('keeps %j as text', async name => {
     const { cells } = await opened({ ...told, name: 'by-event-type', rows: [[name, 1, 0, 0, 0]] })
     expect(cells.get('A5')).toEqual({ value: name, format: '@', isFormula: false })
   })
 
-  it('says above the rows what they answer, and keeps the names of the columns in sight', async () => {
+  it('describes the report above its rows, and freezes the column headings', async () => {
     const { cells, sheet } = await opened({ ...told, rows: [row] })
     expect(cells.get('A1')?.value).toBe('Which dates earn most?')
     expect(cells.get('A2')?.value).toBe('Today, Fri 20 Nov · As of 2026-11-20 18:42')

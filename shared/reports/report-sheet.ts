@@ -20,9 +20,9 @@ export interface ExportableReport {
   rows: readonly (readonly ReportValue[])[]
   isCancelled?(row: readonly ReportValue[]): boolean
   currency: string
-  /** The language of the venue's books. */
+  /** The venue's accounting language. */
   books: ExportWords
-  /** The time zone of its times. */
+  /** The time zone for the report's times. */
   timeZone: string
   /** The period that it covers, in words. */
   when: string
@@ -31,7 +31,7 @@ export interface ExportableReport {
   at: string
 }
 
-/** A table with a cancelled date or production gets a last column that says so. */
+/** Adds a final column that marks cancelled dates or productions, if there are any. */
 export function withCancelled(
   columns: readonly TableColumn[],
   { name, rows, isCancelled }: Pick<ExportableReport, 'name' | 'rows' | 'isCancelled'>,
@@ -125,7 +125,7 @@ function cellOf(value: ReportValue, kind: ReportColumnKind, told: ExportableRepo
   }
 }
 
-/** The `@` format keeps the cell a text, whatever it begins with, even after somebody edits it. */
+/** The `@` format keeps the cell as text whatever it begins with, even after it is edited. */
 const textCell = (value: string): CellObject => ({ value, type: String, format: '@' })
 
 /** `[$€]#,##0.00;-[$€]#,##0.00`: a spreadsheet shows `-€10.00`. */
@@ -146,7 +146,7 @@ function widthOf({ at, kind }: TableColumn, title: string, rows: ExportableRepor
   return Math.max(title.length + 2, Math.min(longest + 1, longestName))
 }
 
-/** `2026-12-26` or `2026-12-26T19:00`, as the venue's books write it. */
+/** Formats `2026-12-26` or `2026-12-26T19:00` in the venue's accounting date format. */
 export function exportedDay(local: string, { exportText }: ExportWords): string {
   const [yyyy = '', mm = '', dd = '', time = ''] = local.split(/[-T]/)
   return `${exportText.tables.dayPattern.replace('yyyy', yyyy).replace('mm', mm).replace('dd', dd)} ${time}`.trim()

@@ -9,6 +9,6 @@ it.each([
   [reports.abandoned.tickets, 'this happened to'],
   [reports.occupancy.sold, 'Places'],
   [reports.orders.at, 'When'],
-])('explains column %# by what it holds, whichever heading it shares', (column, words) => {
+])('explains column %# by its content, even if it shares a heading', (column, words) => {
   expect(meaningOfColumn(column, booksText)).toContain(words)
 })

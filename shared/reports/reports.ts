@@ -10,8 +10,8 @@ import { statement, statementReports } from './statement-reports'
 import type { ReportValue } from './value'
 
 /**
- * The reports of the house: the columns of each. The page, the command line and the exports
- * all use these definitions; electron/data/warehouse/reports has the queries.
+ * The venue's reports and their columns. The page, the command line and the exports all use these definitions. The
+ * queries are in electron/data/warehouse/reports.
  */
 export const reports = {
   ...salesReports,
@@ -33,7 +33,7 @@ export interface TableColumn extends ReportColumn {
   at: number
 }
 
-/** All columns of a report, ids among them. */
+/** All columns of a report, including ids. */
 export function columnsOf(name: ReportName): TableColumn[] {
   return Object.entries<ReportColumn>(reports[name]).map(([key, column], at) => ({
     ...column,
@@ -42,7 +42,7 @@ export function columnsOf(name: ReportName): TableColumn[] {
   }))
 }
 
-/** The columns that people see, in the order in which they see them. */
+/** The visible columns, in display order. */
 export function shownColumnsOf(name: ReportName): TableColumn[] {
   const all = columnsOf(name).filter(({ isId }) => !isId)
   return all.flatMap(column =>
@@ -50,7 +50,7 @@ export function shownColumnsOf(name: ReportName): TableColumn[] {
   )
 }
 
-/** The last row of an exported table: the sums, with their label. Undefined if there is nothing to add up. */
+/** The labelled totals row at the end of an exported table. Undefined if there is nothing to add up. */
 export function totalRow(
   columns: readonly TableColumn[],
   rows: readonly (readonly unknown[])[],
@@ -62,7 +62,7 @@ export function totalRow(
   )
 }
 
-/** A text of a report for people: the catalogue's word for an id, or else the name itself. */
+/** The display text for a report value: the catalogue's label for an id, or else the value itself. */
 export function valueInWords(
   value: ReportValue,
   { values, blockedFor }: Catalogue['exportText']['tables'],

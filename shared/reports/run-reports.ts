@@ -1,6 +1,6 @@
-/* The reports about a production's whole run. They count all its sales, whatever days the filter has. */
+/* Reports on a production's whole run. They include all its sales, regardless of the filter's dates. */
 
-/** The zone of places that no ticket type sells, or that the plan has lost. */
+/** The zone for places that no ticket type covers, or that are no longer on the plan. */
 export const noZone = 'no-zone'
 
 const productionId = { heading: 'productionId', kind: 'text', isId: true } as const
@@ -12,7 +12,7 @@ const potential = { heading: 'potential', kind: 'money', isSummed: true } as con
 
 const selling = {
   sold: { heading: 'sold', kind: 'count', isSummed: true },
-  /** With the tickets whose price is nothing. */
+  /** Includes tickets priced at zero. */
   comps: { heading: 'freeTickets', kind: 'count', isSummed: true, isRare: true },
   full: { heading: 'shareSold', kind: 'share' },
   average: { heading: 'averagePrice', kind: 'money' },
@@ -39,7 +39,7 @@ export const runReports = {
     ...selling,
     potential,
   },
-  /** Running totals, on each day on which one moved. `days` is below zero after the first night. */
+  /** Running totals for each day on which one of them changed. `days` is negative after the first night. */
   'run-pace': {
     productionId,
     day: { heading: 'day', kind: 'day' },
@@ -64,8 +64,8 @@ export const runReports = {
     potential,
   },
   /**
-   * A row for each seated area of each plan, which the plan's last date names. `seats` is a JSON list of
-   * `[slot, dates on offer, sold, comps, sales]`, without the seats that were always on offer and never sold.
+   * One row for each seated area of each plan, with the plan identified by its last date. `seats` is a JSON list of
+   * `[slot, dates on offer, sold, comps, sales]`, omitting seats that were always on offer and never sold.
    */
   'run-seats': {
     eventId,

@@ -9,7 +9,7 @@ const taken = {
   net: sum('kept', 'money'),
 }
 
-/** What came in for articles, gift cards and deposits: the balance of `by-goods`. */
+/** Takings for merchandise, gift cards and deposits. This is the balance of `by-goods`. */
 const beside = { ...sum('besideTickets', 'money'), isRare: true }
 
 const givenUp = {
@@ -19,7 +19,7 @@ const givenUp = {
   worth: sum('worth', 'money'),
 } as const
 
-/** The reports of ticket sales: of what, when and by whom. */
+/** Ticket sales reports: what was sold, when, and by whom. */
 export const salesReports = {
   overview: {
     ...taken,
@@ -68,7 +68,7 @@ export const salesReports = {
   'by-seller': { seller: id('username'), name: text('seller'), ...taken, beside },
   'by-terminal': { terminal: text('till'), name: text('name'), ...taken, beside },
   'by-day': { day: { heading: 'day', kind: 'day' }, ...taken },
-  /** Every order on each business day on which its money moved. It names nobody. */
+  /** One row per order for each business day on which it had a payment or refund. Contains no names. */
   'by-order': {
     day: { heading: 'day', kind: 'day' },
     orderId: id('orderId'),

@@ -14,18 +14,18 @@ const summaryProblem = z.enum(['missing', 'denied', 'full', 'failed', 'unread'])
 export type SummaryProblem = z.infer<typeof summaryProblem>
 
 const summariesState = z.looseObject({
-  /** Absent: this till writes no summaries. */
+  /** Absent if this till does not write summaries. */
   folder: summaryFolder.optional(),
-  /** The last day whose summary is there. */
+  /** The last day for which a summary has been written. */
   writtenUntil: z.iso.date().optional(),
-  /** The till tries again by itself. */
+  /** The till retries automatically. */
   problem: summaryProblem.optional(),
 })
 export type SummariesState = z.infer<typeof summariesState>
 
-/** The workbook that a till writes of each business day, into a folder that a manager names. */
+/** The workbook that a till writes for each business day, into a folder chosen by a manager. */
 export const summariesContract = {
-  /** The state of the summaries, now and at each change. */
+  /** The current state of the summaries, followed by each change. */
   state: reads('manager').output(eventIterator(summariesState)),
   /** `null` stops this till's summaries. */
   setFolder: writes('manager')

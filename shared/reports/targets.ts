@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { amountMinor } from '../base/money'
 
-/** The net sales of tickets that the venue wants, by `targetKey`. A month that is absent or null has no target. */
+/** The venue's targets for net ticket sales, by `targetKey`. A month that is absent or null has no target. */
 export const targets = z.record(z.string().regex(/^[A-Z]{3} \d{4}-(0[1-9]|1[0-2])$/), amountMinor.nullable())
 export type Targets = z.infer<typeof targets>
 

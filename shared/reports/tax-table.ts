@@ -3,7 +3,7 @@ import { rateText } from './bookings'
 import { columnsOf, totalRow } from './reports'
 import type { ReportValue } from './value'
 
-/** The report `tax` as the page and its file show it: the headings, a line for each rate, and the total. */
+/** The `tax` report as shown on the page and in its export: the headings, a line for each rate, and the total. */
 export function taxTable(
   rows: readonly (readonly ReportValue[])[],
   text: Catalogue['exportText']['tables'],

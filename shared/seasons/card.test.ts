@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { TicketLine } from '../orders/order'
 import { besideCards, withOnePaperEach } from './card'
 
-it('gives a second seat of one date a paper beside the card', () => {
+it('prints a separate ticket, in addition to the card, for a second seat on one date', () => {
   const on = (eventId: string, slot: number) =>
     ({ eventId, slot, season: { holderId: 'ada', card: 1 } }) as TicketLine
   const kept = [on('may', 1)]

@@ -1,7 +1,10 @@
 import type { TicketCode } from '../codes/ticket-code'
 import type { TicketLine } from '../orders/order'
 
-/* A season card is one paper for all tickets of a subscriber. Its code is a ticket's code that names her instead of a place. */
+/*
+ * A season card is a single document for all of a subscriber's tickets. Its code is a ticket code that identifies the
+ * subscriber instead of a place.
+ */
 
 const noEvent = 'season.card'
 
@@ -12,7 +15,7 @@ export const cardCode = ({ holderId, card = 1 }: NonNullable<TicketLine['season'
   issue: card,
 })
 
-/** The subscriber whom a code names; undefined for a single ticket's. */
+/** The subscriber that a code identifies, or undefined for a single ticket's code. */
 export const holderOnCard = ({ eventId, areaId }: TicketCode): string | undefined =>
   eventId === noEvent ? areaId : undefined
 
@@ -29,15 +32,15 @@ export const seasonTicketsIn = (lines: readonly TicketLine[]): [TicketLine, ...T
     return first === line ? [[first, ...more]] : []
   })
 
-/** The tickets among `lines` that the same card stands for as for `line`. */
+/** The tickets among `lines` that are on the same card as `line`. */
 export const onSameCard = (lines: readonly TicketLine[], line: TicketLine): TicketLine[] =>
   line.season?.card ? seasonTicketOf(lines, line).filter(ticket => ticket.season?.card) : []
 
-/** The tickets that get a paper: of those on one card, only the first. */
+/** The tickets to print. For tickets that share a card, only the first is included. */
 export const withOnePaperEach = (lines: readonly TicketLine[]): TicketLine[] =>
   lines.filter(line => !line.season?.card || onSameCard(lines, line)[0] === line)
 
-/** A card admits one person to a performance. So a further ticket for it gets a paper of its own. */
+/** A card admits one person per performance, so an additional ticket for that performance is printed separately. */
 export const besideCards = (kept: readonly TicketLine[], added: readonly TicketLine[]): TicketLine[] =>
   added.map((line, n) => {
     const isSecond = onSameCard([...kept, ...added.slice(0, n)], line).some(
@@ -51,11 +54,11 @@ export const seatName = ({ areaName, placeLabel }: Pick<TicketLine, 'areaName' |
 
 type SeasonSeat = Pick<TicketLine, 'areaName' | 'placeLabel' | 'season'>
 
-/** The subscriber's own seat, as one of her dates says. */
+/** The subscriber's usual seat, as recorded on one of their dates. */
 export const ownSeatOn = ({ areaName, placeLabel, season }: SeasonSeat) =>
   season?.insteadOf ?? { areaName, placeLabel }
 
-/** A ticket for the subscriber's own seat. She gets another one by changing seats on most of her dates. */
+/** A ticket for the subscriber's usual seat. The usual seat changes if they change seats on most of their dates. */
 export function usualSeatOf(lines: readonly TicketLine[]): TicketLine | undefined {
   const ownName = (line: SeasonSeat) => seatName(ownSeatOn(line))
   const times = (line: SeasonSeat) => lines.filter(other => ownName(other) === ownName(line)).length
@@ -70,7 +73,7 @@ export const restOfSeasonTickets = <Line extends Pick<TicketLine, 'season'>>(
   chosen: readonly Line[],
 ): Line[] => lines.filter(line => !chosen.includes(line) && seasonTicketOf(chosen, line).length > 0)
 
-/** An order's tickets as its lists show them: with a season ticket by date and seat, and otherwise as they were sold. */
+/** An order's tickets in display order: by date and seat if it includes a season ticket, and otherwise as sold. */
 export const inListOrder = (lines: readonly TicketLine[]): readonly TicketLine[] =>
   lines.some(line => line.season)
     ? lines.toSorted(
@@ -82,7 +85,7 @@ export const inListOrder = (lines: readonly TicketLine[]): readonly TicketLine[]
       )
     : lines
 
-/** How many season tickets of each package these tickets make, if any. */
+/** The number of season tickets per package among these tickets, if any. */
 export function seasonsIn(lines: readonly TicketLine[]): { seasons?: { name: string; count: number }[] } {
   const holders = new Map(lines.flatMap(({ season }) => (season ? [[season.holderId, season.name]] : [])))
   const names = [...holders.values()]

@@ -11,12 +11,15 @@ const ofPackage = z.strictObject({ packageId: id })
 const eventIds = z.array(id).min(1).max(packageLimits.listed)
 const forDates = ofPackage.extend({ eventIds })
 
-/** Who wants the package, and where they want to sit. Without a wish, they get the best seats. */
+/** Who wants the package, and where they want to sit. Without a preference, they get the best available seats. */
 const seasonRequest = forDates.extend({
   /** One for each person. */
   priceTypes: z.array(id).min(1).max(packageLimits.people),
   zone: z.string().max(80).optional(),
-  /** A seat on the plan of the first date. The others sit beside it. Its `name` finds it also when another date comes first. */
+  /**
+   * A seat on the first date's plan. The rest of the party sits beside it. `name` identifies the seat even if a different
+   * date comes first.
+   */
   at: z
     .strictObject({ areaId: id, slot: z.number().int().min(0), name: z.string().max(200).optional() })
     .optional(),
@@ -37,18 +40,18 @@ const proposal = z.looseObject({
       priceName: z.string(),
       zone: z.string(),
       priceMinor: z.number(),
-      /** What the same tickets cost one by one. */
+      /** The cost of the same tickets if bought separately. */
       singlesMinor: z.number(),
-      /** As the first date's plan has it. A standing place has no `slot`. */
+      /** The seat on the first date's plan. A standing place has no `slot`. */
       seat,
-      /** The dates on which that seat is taken or missing, with the nearest free one. */
+      /** The dates on which that seat is taken or does not exist, each with the nearest available seat. */
       oddNights: z.array(seat.extend({ eventId: z.string() })),
     }),
   ),
 })
 export type SeasonProposal = z.infer<typeof proposal>
 
-/** What the map says of a seat: it is not to be had, free on most dates, or free on all. */
+/** A seat's state on the seating plan: unavailable, available on most dates, or available on all. */
 export const seatStates = { none: '-', most: 'm', all: 'a' } as const
 
 const subscriber = z.looseObject({
@@ -57,23 +60,23 @@ const subscriber = z.looseObject({
   username: z.string().optional(),
   email: z.string().optional(),
   phone: z.string().optional(),
-  /** Of each order that has one of the seats. */
+  /** The number of each order that holds one of the seats. */
   number: z.string().optional(),
   /** The package's dates that one of these season tickets never had, because they were added later. */
   lacks: z.array(z.string()).optional(),
-  /** The dates on which a seat is not the usual one. Its `zone` is there if that differs too. */
+  /** The dates on which a seat differs from the usual one. `zone` is set if the zone differs too. */
   otherSeats: z
     .array(z.looseObject({ eventStart: instant, seat: z.string(), zone: z.string().optional() }))
     .optional(),
-  /** Somebody else whose seats this renewal has, because a merge was undone since. */
+  /** Set if this renewal holds another customer's seats because a merge has since been undone. */
   seatsOf: z.string().optional(),
-  /** Of a lost subscriber: they had no reservation, let its deadline pass, or had one and gave it up. */
+  /** For a lost subscriber: whether they had no reservation, missed its deadline, or gave it up. */
   offer: z.enum(['not-made', 'missed', 'made']).optional(),
   hasDeposit: z.boolean().optional(),
-  /** The email about their reservation was refused. */
+  /** The email about their reservation bounced. */
   hasBounced: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
-  /** One for each season ticket. Those of a lost subscriber are last season's. */
+  /** One per season ticket. For a lost subscriber, these are last season's seats. */
   seats: z.array(z.string()),
   orderId: z.string(),
 })
@@ -87,7 +90,7 @@ const figures = z.looseObject({
   waiting: z.number(),
   lost: z.number(),
   salesMinor: z.number(),
-  /** What the unpaid ones will bring. */
+  /** The amount still expected from unpaid season tickets. */
   openMinor: z.number(),
 })
 export type SeasonFigures = z.infer<typeof figures>
@@ -95,7 +98,10 @@ export type SeasonFigures = z.infer<typeof figures>
 const notRenewed = z.looseObject({
   name: z.string().optional(),
   orderId: z.string(),
-  /** The seats that `why` is true of. An owner gets all her seats or none, so `others` more were not reserved. */
+  /**
+   * The seats that `why` applies to. A holder gets all of their seats or none, so `others` counts their remaining seats,
+   * which were not reserved either.
+   */
   seats: z.array(z.string()),
   others: z.number(),
   why: z.enum(['no-name', 'declined', 'bought', 'unpaid', 'no-price', 'no-seats']),
@@ -105,12 +111,12 @@ export type NotRenewed = z.infer<typeof notRenewed>
 const owner = z.looseObject({ name: z.string(), orderId: z.string() })
 
 const renewed = z.looseObject({
-  /** Season tickets, and their owners. */
+  /** The number of season tickets, and the number of holders. */
   held: z.number(),
   owners: z.number(),
-  /** Earlier renewals that now have this deadline. */
+  /** The number of earlier renewals that were extended to this deadline. */
   extended: z.number(),
-  /** The owners with another seat on some date, and those who get no email. */
+  /** The holders with a different seat on some date, and those who will not get an email. */
   moved: z.array(owner),
   unwritten: z.array(owner),
   notRenewed: z.array(notRenewed),
@@ -129,7 +135,7 @@ export const seasonsContract = {
         priceTypes: z.array(z.string()),
       }),
     ),
-  /** The zones that all these dates have, and for each price type what one ticket of each date costs together. */
+  /** The zones common to all these dates, with the total cost of one ticket per date for each price type. */
   zones: reads('manager')
     .input(z.strictObject({ eventIds }))
     .output(
@@ -142,12 +148,12 @@ export const seasonsContract = {
             singlesMinor: z.number(),
           }),
         ),
-        /** Without any price: the fewest dates that must go, so that the others have one. */
+        /** If there is no common price: the fewest dates to remove so that the others have one. */
         odd: z.array(z.string()).optional(),
       }),
     )
     .errors(refusing('NOT_FOUND')),
-  /** Makes or changes a package. `seen` is what the form began with. Season tickets that are sold stay as they are. */
+  /** Creates or updates a package. `seen` holds the form's initial values. Season tickets already sold are unaffected. */
   set: writes('manager')
     .input(ofPackage.extend({ operationId: id, seen: packageTerms.optional(), wanted: packageTerms }))
     .output(z.looseObject({}))
@@ -161,8 +167,8 @@ export const seasonsContract = {
     .errors(cannotSeat),
   propose: reads('cashier').input(seasonRequest).output(proposal).errors(cannotSeat),
   /**
-   * Takes all tickets of a proposal into a basket, or none. The package's dates need not be on general sale yet.
-   * Refused with `SEAT_TAKEN` unless the places are those of `seen`.
+   * Adds all of a proposal's tickets to a basket, or none. The package's dates need not be on general sale yet. Refused
+   * with `SEAT_TAKEN` unless the places match `seen`.
    */
   hold: writes('cashier')
     .input(
@@ -174,11 +180,11 @@ export const seasonsContract = {
       ...refusing('SEAT_TAKEN', 'SOLD_OUT', 'ONE_CURRENCY', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED'),
     }),
 
-  /** What `renew` would do now. It writes nothing. */
+  /** A dry run of `renew`. Writes nothing. */
   foresee: reads('manager').input(ofPackage).output(renewed).errors(cannotSeat),
   /**
-   * Reserves last season's seats for their owners until a deadline, and writes to them. Called again, it goes on with those
-   * who have had no reservation or have missed its deadline, and extends the open ones to a later deadline.
+   * Reserves last season's seats for their holders until a deadline, and emails them. A repeat call covers holders who
+   * have had no reservation or missed its deadline, and extends open reservations to a later deadline.
    */
   renew: writes('manager')
     .input(ofPackage.extend({ until: instant }))

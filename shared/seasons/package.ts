@@ -3,10 +3,13 @@ import { id } from '../base/ids'
 import { currency, priceMinor } from '../base/money'
 import { instant } from '../events/event'
 
-/** One step holds a hundred places of twenty ticket types. */
+/** One step can hold up to a hundred places across twenty ticket types. */
 export const packageLimits = { dates: 20, listed: 100, prices: 120, people: 10, places: 100 }
 
-/** What one person pays for all dates. A zone goes by the name of its ticket type, which differs in id from date to date. */
+/**
+ * The price per person for all dates. A zone is identified by the name of its ticket type, because the id differs between
+ * dates.
+ */
 export const packagePrice = z.strictObject({
   zone: z.string().trim().min(1).max(80),
   priceType: id,
@@ -15,12 +18,12 @@ export const packagePrice = z.strictObject({
 })
 export type PackagePrice = z.infer<typeof packagePrice>
 
-/** What a manager says of a package. */
+/** The package settings that a manager can edit. */
 export const packageTerms = z.strictObject({
   name: z.string().trim().min(1).max(80),
   currency,
   eventIds: z.array(id).min(2).max(packageLimits.listed),
-  /** The guest chooses so many of the dates. Absent: the package has them all. */
+  /** How many of the dates the customer chooses. If absent, the package includes them all. */
   choose: z.number().int().min(2).max(packageLimits.dates).optional(),
   prices: z.array(packagePrice).min(1).max(packageLimits.prices),
   isOnSale: z.boolean(),
@@ -39,7 +42,7 @@ export const seasonPackage = z.looseObject({
 })
 export type Package = z.infer<typeof seasonPackage>
 
-/** A package without what the venue adds to it. */
+/** A package's editable terms, without the fields that the system adds. */
 export const termsOfPackage = ({
   name,
   currency,

@@ -3,22 +3,22 @@ import { z } from 'zod'
 const reason = z.enum([
   /** The package is not on sale. */
   'closed',
-  /** The dates are not as many as the package has, or not its own. */
+  /** The number of dates is wrong, or a date is not in the package. */
   'dates',
   /** The package has no price for this zone and price type. */
   'no-price',
-  /** No seats are free on most dates. */
+  /** No seat is available on most of the dates. */
   'no-seats',
-  /** On one date, no place is left. */
+  /** One of the dates is sold out. */
   'sold-out',
-  /** Before it is paid, one date of a season ticket is not taken apart from the others. */
+  /** A single date cannot be separated from an unpaid season ticket. */
   'whole',
   /** Only a package with fixed dates that follows another can be renewed. */
   'no-renewal',
-  /** A renewal's deadline lies before the first date, and never before an earlier deadline. */
+  /** A renewal deadline must be before the first date, and cannot be earlier than a previous deadline. */
   'late-deadline',
   'earlier-deadline',
-  /** A package with subscribers stays. */
+  /** A package with subscribers cannot be removed. */
   'in-use',
 ])
 export type SeasonReason = z.infer<typeof reason>

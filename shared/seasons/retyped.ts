@@ -5,7 +5,10 @@ import { usualSeatOf } from './card'
 import type { Package, PackagePrice } from './package'
 import { sharesOf } from './shares'
 
-/** The zone whose price a season ticket has: the one that it was sold in, until all its dates are in another. */
+/**
+ * The zone that determines a season ticket's price. This is the zone it was sold in, until all its dates have moved to
+ * another.
+ */
 export function priceZoneOf(dates: readonly TicketLine[]): string {
   const { season, ticketName = '' } = usualSeatOf(dates) ?? {}
   return dates.every(line => isSameName(line.ticketName, ticketName))
@@ -13,7 +16,10 @@ export function priceZoneOf(dates: readonly TicketLine[]): string {
     : (season?.zone ?? ticketName)
 }
 
-/** The prices that one season ticket can change to: its package's for its zone. It has none if it lacks some of its dates. */
+/**
+ * The prices that a season ticket can change to, which are its package's prices for its zone. There are none if some of
+ * its dates are missing.
+ */
 export function pricesFor(dates: readonly TicketLine[], packages: readonly Package[]): PackagePrice[] {
   const { season } = dates[0] ?? {}
   const pack = packages.find(({ packageId }) => packageId === season?.packageId)
@@ -22,8 +28,9 @@ export function pricesFor(dates: readonly TicketLine[], packages: readonly Packa
 }
 
 /**
- * One season ticket at another price of its package. What exchanges have added stays, unless the price is a new zone's.
- * @param alone gives a date as a single ticket of that price type
+ * Reprices one season ticket at another of its package's prices. Amounts added by exchanges are kept, unless the price is
+ * for a new zone.
+ * @param alone returns a date as a single ticket of that price type
  */
 export function atPackagePrice(
   dates: readonly TicketLine[],

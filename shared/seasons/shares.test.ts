@@ -7,11 +7,11 @@ it.each([
   [100_00, [30_00, 30_00, 30_00], [33_34, 33_33, 33_33]],
   [50_00, [40_00, 20_00, 0], [33_33, 16_67, 0]],
   [1_00, [0, 0, 0], [34, 33, 33]],
-])('shares %i by %j as %j', (totalMinor, weights, shares) => {
+])('splits %i by the weights %j into %j', (totalMinor, weights, shares) => {
   expect(sharesOf(totalMinor, weights)).toEqual(shares)
 })
 
-it('loses no cent, and misses no exact share by one', () => {
+it('never loses a cent, and keeps each share within a cent of its exact value', () => {
   const amounts = fc.integer({ min: 1, max: 99_999_999 })
   fc.assert(
     fc.property(amounts, fc.array(amounts, { minLength: 2, maxLength: 20 }), (totalMinor, weights) => {

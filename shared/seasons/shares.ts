@@ -1,8 +1,8 @@
 import { sum } from '../orders/worth'
 
 /**
- * Shares a sum in proportion to `weights`, to the cent. The cents that are left go to the largest remainders, and of equal
- * ones to the first. Weights that are all zero count alike.
+ * Splits an amount in proportion to `weights`, to the cent. Leftover cents go to the largest remainders, with ties going
+ * to the first. If all weights are zero, the split is even.
  */
 export function sharesOf(totalMinor: number, weights: readonly number[]): number[] {
   const parts = (sum(weights) > 0 ? weights : weights.map(() => 1)).map(BigInt)

@@ -12,10 +12,10 @@ const repriced = z.object({
   fromMinor: number,
   toMinor: number,
 })
-/** `byName` is written at level 1 only: tills up to release 0.3.0 need it to tell their cashier who took the basket. */
+/** `byName` is only written at format version 1. Tills up to release 0.3.0 need it to show their cashier who took the basket. */
 export const basketEnded = z.object({ how: basketEnd, byName: text.optional(), terminalId: text })
 const basketMoved = basketEnded.extend({ basketId: text, places: number })
-/** `places` has the slots of each area, such as `0–19 25`. */
+/** `places` lists the slots in each area, such as `0–19 25`. */
 const ofPlaces = z.object({ operationId: text.optional(), count: number, places: z.record(text, text) })
 const block = z.object({ kind: text, reason: text, releaseAt: text.nullish() })
 
@@ -25,17 +25,17 @@ export const placeActions = {
   'price-restored': repriced,
   'basket-put-aside': basketMoved,
   'basket-recalled': basketMoved,
-  /** Only in the trails of earlier releases. */
+  /** Only found in audit trails from earlier releases. */
   'basket-handed-over': basketMoved,
   'basket-taken-over': basketMoved,
   'basket-moved': basketMoved,
-  /** Without `how`, a part of the basket is left. */
+  /** Without `how`, part of the basket remains. */
   'basket-freed': basketEnded.partial({ how: true }).extend({ places: number }),
   blocked: ofPlaces.extend(block.shape),
   'block-changed': ofPlaces.extend(block.partial().shape),
   unblocked: ofPlaces,
   'block-ran-out': ofPlaces,
-  /** `seenAt`: the revision at which their kinds' rules said so. */
+  /** `seenAt` is the revision at which the rules for their block kinds were evaluated. */
   'unblocked-by-rule': ofPlaces.extend({ seenAt: number }),
   'hold-rules-set': z.object({ rules: holdRules }),
   'unblocked-into-basket': z.object({ operationId: text, places: z.array(text) }),

@@ -9,7 +9,7 @@ import { goodsLine } from '../orders/order'
 import { collector } from './collector'
 import { basket } from './contract'
 
-/** A one-line summary of the main part of a basket: how many of which tickets. */
+/** A one-line summary of a basket's main contents: the number and type of tickets. */
 const placesOf = z.looseObject({
   eventName: z.string(),
   eventStart: z.string().optional(),
@@ -19,8 +19,8 @@ const placesOf = z.looseObject({
 })
 
 /**
- * A basket that was put aside. `openUntil` is by the clock of the basket's till; if that till is gone, the places become
- * free two minutes later.
+ * A parked basket. `openUntil` uses the clock of the basket's till. If that till is down, the places are released two
+ * minutes later.
  */
 const standingBasket = z.looseObject({
   terminalId: z.string(),
@@ -29,14 +29,14 @@ const standingBasket = z.looseObject({
   openedAt: z.string(),
   openUntil: z.string(),
   customerName: z.string().optional(),
-  /** Nobody put it aside: its till died. So it has only its places. */
+  /** The basket was not parked, but left behind by a till that died, so it contains only its places. */
   isOfDeadTill: z.boolean().optional(),
   extensions: z.number(),
-  /** Without the dates of its season tickets. */
+  /** Excludes season ticket dates. */
   places: z.array(placesOf),
   seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
   goods: z.array(goodsLine.pick({ kind: true })).optional(),
-  /** The total is without them. */
+  /** These are not deducted from the total. */
   vouchers: z.array(z.string()).optional(),
   currency: z.string(),
   totalMinor: z.number(),
@@ -46,11 +46,11 @@ export type BasketSummary = z.infer<typeof standingBasket>
 const standing = z.looseObject({ baskets: z.array(standingBasket) })
 export type BasketSummaries = z.infer<typeof standing>
 
-/** A moved basket gets a new id, which the page generates. Resending the same id retries the same relocation. */
+/** A moved basket gets a new id, which the page generates. Resending the same id retries the same move. */
 const moved = z.strictObject({ basketId: id, newBasketId: id })
 const cannotMove = refusing('NOT_FOUND', 'BASKET_TAKEN', 'BASKET_CHANGED', 'HOLD_EXPIRED', 'NOT_ON_SALE')
 
-/** What the cashier had entered for the customer of a basket that is put aside. `buyer` is a username. */
+/** The details that the cashier had entered before parking the basket. `buyer` is a username. */
 export const entered = z.object({
   vouchers: z.array(id).max(100).optional(),
   buyer: z.string().max(200).optional(),
@@ -58,26 +58,26 @@ export const entered = z.object({
   collector: collector.optional(),
 })
 
-/** What happens to a basket between its first place and its sale. */
+/** Operations on a basket between adding its first place and selling it. */
 export const basketsContract = {
-  /** Baskets that were put aside at any terminal, and those of dead tills, live. */
+  /** A live list of the baskets parked at any terminal, and those left by dead tills. */
   aside: reads('cashier').input(z.strictObject({ resume })).output(feedOf(standing, standing)),
 
   /**
-   * Restarts the basket's hold time, as often as the venue allows. The basket keeps its id, unless an earlier answer was
-   * lost: then its lease cannot be renewed, and it continues as `newBasketId`.
+   * Restarts the basket's hold time, as often as the venue allows. The basket keeps its id unless an earlier response was
+   * lost, in which case its lease cannot be renewed and it continues as `newBasketId`.
    */
   extend: writes('cashier')
     .input(moved)
     .output(basket)
     .errors({ ...cannotMove, ...refusing('HELD_LONG_ENOUGH') }),
-  /** Keeps the basket for a customer who will come back; `forMs` is at most the venue's limit. */
+  /** Parks the basket for a customer who will come back. `forMs` can be at most the venue's limit. */
   putAside: writes('cashier')
     .input(
       moved.extend({
         customerName: z.string().trim().min(1).max(80),
         forMs: z.number().int().min(60_000).max(86_400_000).optional(),
-        /** A donation that is the change of some cash has that cash. */
+        /** If a customer donates their change, `changeOfMinor` holds the cash it came from. */
         goods: z
           .array(z.strictObject({ ...goodsLine.shape, changeOfMinor: z.number().int().optional() }))
           .max(goodsLimits.pieces)
@@ -87,7 +87,7 @@ export const basketsContract = {
     )
     .output(basket)
     .errors({ ...cannotMove, ...refusing('HELD_LONG_ENOUGH') }),
-  /** Brings a basket that was put aside, at any terminal, to this terminal, with all that was put aside with it. */
+  /** Moves a parked basket from any terminal to this one, along with everything that was parked with it. */
   recall: writes('cashier')
     .input(moved.extend({ terminalId: id, orderId: id }))
     .output(

@@ -16,17 +16,17 @@ import { splitSeats } from './split-group'
 
 type SeatRef = Pick<Place, 'areaId' | 'slot'>
 
-/** Seats for those who join a party that has seats already. */
+/** Seats for people joining a party that is already seated. */
 export interface AdjacentSeats {
   seats: readonly (SeatRef & { zone: string })[]
-  /** How many of them are side by side with the party; the others are as near as can be. */
+  /** How many of the seats are side by side with the party. The others are as near as possible. */
   beside: number
 }
 
 /**
- * Finds `count` free seats for people who join a party: on either side of its seats, avoiding lone free seats if
- * possible. People who do not fit there sit as near as possible.
- * @param own the party's seats; a party that sits in several places grows where there is room for all
+ * Finds `count` available seats for people joining a party, on either side of its seats, and avoids leaving single seats
+ * if possible. Anyone who does not fit there is seated as near as possible.
+ * @param own the party's seats. A party that sits in several places is extended where there is room for everyone
  * @returns undefined if there are not enough seats
  */
 export function besideOf(
@@ -39,7 +39,7 @@ export function besideOf(
     ownSeats.some(seat => seat.areaId === areaId && seat.slot === slot)
   const all = [...freeBlocks(parts, zones, isOwn)]
   const pieces = all.filter(({ areaId }) => areas.has(areaId)).flatMap(of => piecesOf(of, ownSeats))
-  // A companion seat is given only to the party that has its wheelchair place.
+  // A companion seat is only given to the party that has its wheelchair space.
   const mayBeGiven = ({ kind, companionOf }: PlanSeat) =>
     isForAnybody(kind) || (kind === 'companion' && ownSeats.some(({ slot }) => slot === companionOf))
   let best: Growth | undefined

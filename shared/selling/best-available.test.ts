@@ -8,15 +8,15 @@ import { bestGroups, leftOf } from './best-available'
 const allBut = (section: Section, free: number[]) =>
   section.rows.flatMap(row => row.seats.map(seat => seat.slot)).filter(slot => !free.includes(slot))
 
-describe('side by side', () => {
-  it('is not across an aisle', () => {
+describe('seating side by side', () => {
+  it('does not span an aisle', () => {
     const section = hall(1, [2, 2])
     expect(best(section, [0, 3], 2)).toMatchObject({ pieces: 2, reasons: expect.arrayContaining(['split']) })
     expect(best(section, [2], 2)).toMatchObject({ pieces: 1 })
     expect(slotsOf(best(section, [2], 2))).toEqual([0, 1])
   })
 
-  it('leaves no single seat alone where another choice is hardly worse', () => {
+  it('avoids leaving a single seat if another choice is almost as good', () => {
     const row = hall(1, [5])
     expect([
       [0, 1],
@@ -25,13 +25,13 @@ describe('side by side', () => {
     expect(slotsOf(best(hall(1, [6]), [0], 2)).sort()).not.toEqual([2, 3])
   })
 
-  it('gives a lone seat to who comes alone', () => {
+  it('gives a lone seat to a single customer', () => {
     expect(best(hall(3, [10]), [0, 2], 1)).toMatchObject({
       reasons: expect.arrayContaining(['takes-a-lone-seat']),
     })
   })
 
-  it('looks at the stage: the middle of a good row first, and away from it the further the worse', () => {
+  it('prefers the middle of a good row, and scores seats lower with distance from it', () => {
     const section = hall(20, [21])
     const stage = {
       stageId: 's',
@@ -50,7 +50,7 @@ describe('side by side', () => {
     })
   })
 
-  it('has the best of several parts, wherever it is', () => {
+  it('picks the best of several parts, wherever it is listed', () => {
     const front = hall(2, [4])
     const back: Section = {
       ...front,
@@ -75,14 +75,14 @@ describe('side by side', () => {
     expect(areas([0, 2, 4, 6])).toEqual(['back', 'back'])
   })
 
-  it('has seats with a restricted view come last', () => {
+  it('ranks restricted-view seats last', () => {
     const section = hall(2, [4], (_, row) => (row === 0 ? { kind: 'restricted-view' } : { y: 30 }))
     expect(slotsOf(best(section, [], 2)).every(slot => slot >= 4)).toBe(true)
     expect(best(section, [4, 5, 6, 7], 2)?.reasons).toContain('restricted-view')
   })
 })
 
-it('looks at no more of a venue than it must', () => {
+it('searches no more of the auditorium than necessary', () => {
   const section = hall(250, [50, 50, 50, 50])
   let looks = 0
   const isFree = () => ++looks > 0
@@ -90,36 +90,36 @@ it('looks at no more of a venue than it must', () => {
   expect(looks).toBeLessThan(50_000 / 50)
 })
 
-describe('a group that finds no seats side by side', () => {
-  it('sits in the fewest pieces, near each other', () => {
+describe('a group that cannot sit side by side', () => {
+  it('is split into as few pieces as possible, close together', () => {
     const section = hall(20, [10])
-    // Three beside each other in the first row, and two in the second and in the last.
+    // Three adjacent seats in the first row, and two each in the second and last rows.
     const group = best(section, allBut(section, [0, 1, 2, 11, 12, 191, 192]), 5)
     expect(group?.pieces).toBe(2)
     expect(slotsOf(group).sort((a, b) => a - b)).toEqual([0, 1, 2, 11, 12])
   })
 
-  it('leaves nobody by themselves where that can be helped', () => {
+  it('leaves no one sitting alone if that can be avoided', () => {
     const section = hall(2, [10])
     const group = best(section, allBut(section, [0, 1, 2, 3, 11, 12, 13]), 5)
     const perRow = [0, 1].map(row => slotsOf(group).filter(slot => Math.floor(slot / 10) === row).length)
     expect(perRow.sort()).toEqual([2, 3])
   })
 
-  it('comes after every group that does', () => {
+  it('ranks after every group that can sit together', () => {
     const section = hall(1, [9])
     const groups = bestGroups([part(section, new Set([4, 6, 8]))], { count: 2, zones: ['A'], most: 9 })
     expect(groups.map(group => group.pieces)).toEqual([1, 1, 2])
   })
 
-  it('is told by the lack of seats only', () => {
+  it('is only turned away if there are too few seats', () => {
     const section = hall(2, [3])
     expect(best(section, [1, 3, 5], 3)?.pieces).toBe(3)
     expect(best(section, [1, 3, 5], 4)).toBeUndefined()
   })
 })
 
-describe('wheelchair places', () => {
+describe('wheelchair spaces', () => {
   const kinds: Record<number, Partial<Seat>> = {
     0: { kind: 'companion', companionOf: 1 },
     1: { kind: 'wheelchair' },
@@ -128,14 +128,14 @@ describe('wheelchair places', () => {
   }
   const section = hall(3, [10], seat => kinds[seat.slot] ?? {})
 
-  it('and companion seats are for nobody else', () => {
+  it('and companion seats are only given on request', () => {
     const groups = bestGroups([part(section, new Set())], { count: 1, zones: ['A'], most: 99 })
     expect(groups.flatMap(slotsOf).sort((a, b) => a - b)).toEqual(
       Array.from({ length: 30 }, (_, slot) => slot).filter(slot => !kinds[slot]),
     )
   })
 
-  it('come with the companion beside', () => {
+  it('come with an adjacent companion seat', () => {
     const group = best(section, [], 2, 1)
     expect([
       [0, 1],
@@ -144,24 +144,24 @@ describe('wheelchair places', () => {
     expect(group?.reasons).toContain('companion-beside')
   })
 
-  it('keep as many of a company together as can be', () => {
+  it('keep as much of the party together as possible', () => {
     expect(slotsOf(best(section, [9], 4, 1)).sort((a, b) => a - b)).toEqual([0, 1, 2, 3])
     const cramped = best(section, [2, 7], 4, 1)
     expect(cramped?.pieces).toBe(2)
     expect(cramped?.reasons).toContain('companion-beside')
   })
 
-  it('of a row are shared out where no two stand beside each other', () => {
+  it('are allocated separately if no two are adjacent', () => {
     const group = best(section, [], 4, 2)
     expect(slotsOf(group).sort((a, b) => a - b)).toEqual([0, 1, 8, 9])
   })
 
-  it('are counted for themselves in what is left', () => {
+  it('are counted separately in the remaining availability', () => {
     expect(leftOf([part(section, new Set([1, 4]))], ['A']).get('hall')).toEqual({ seats: 25, wheelchairs: 1 })
   })
 })
 
-describe('whatever the venue', () => {
+describe('for any seating plan', () => {
   const kind = fc.constantFrom<SeatKind>('seat', 'seat', 'seat', 'restricted-view', 'wheelchair', 'companion')
   const venue = fc.record({
     rows: fc.array(
@@ -184,7 +184,7 @@ describe('whatever the venue', () => {
     most: fc.integer({ min: 1, max: 12 }),
   })
 
-  it('gives free seats of the right zone and kind, each once, and all there are', () => {
+  it('returns only available seats of the right zone and kind, each once, and finds a group if there are enough', () => {
     fc.assert(
       fc.property(venue, ({ rows, count, wheelchairs, most }) => {
         fc.pre(wheelchairs <= count)
@@ -201,7 +201,7 @@ describe('whatever the venue', () => {
               if (each.taken) taken.add(slot)
               x += each.gap
               const { kind, zone } = each
-              // A companion seat belongs to the place before it, wheelchair place or not.
+              // A companion seat belongs to the place before it, whether or not that is a wheelchair space.
               return {
                 slot: slot++,
                 label: 's',

@@ -8,29 +8,30 @@ export type { BestGroup } from './seat-group'
 
 export interface BestRequest {
   count: number
-  /** The price zones that may be given. */
+  /** The price zones to choose from. */
   zones: readonly string[]
-  /** How many of the seats are wheelchair places (0). */
+  /** How many of the seats must be wheelchair spaces. Defaults to 0. */
   wheelchairs?: number | undefined
-  /** How many groups are looked for, at least 1. */
+  /** The maximum number of groups to find, at least 1. */
   most: number
 }
 
-/** Splits are for the last few seats and for large groups. The search for them stops at this many groups. */
+/** The limit on split groups to search for. Splits are only needed for the last few seats and for large groups. */
 const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
 
 /**
- * The best groups of `count` free seats, best first: the seats that the next customers would get if each asked for
- * `count` in turn. So no two groups share a seat, and they can be taken in any order.
+ * The best groups of `count` available seats, best first. These are the seats that the next customers would get if each
+ * asked for `count` in turn, so no two groups share a seat and they can be taken in any order.
  *
- * A group's cost, in seat widths, is the mean distance of its seats from the best point of the venue (eight widths from
- * the stage, in line with its middle; sideways distance counts half), plus eight for each lone free seat that it leaves
- * beside it. So a single customer gets a lone seat if that is no worse. A gap in a row is an aisle, and seats across it
- * are not side by side. A better grade comes first, and restricted-view seats come last. Wheelchair places and the
- * companion seats beside them are given only on request.
+ * A group's cost, in seat widths, is the mean distance of its seats from the best point in the auditorium (eight widths
+ * from the stage, on its centre line, with sideways distance counting half), plus eight for each lone seat that it leaves
+ * beside it. A single customer therefore gets a lone seat if that is no worse. A gap in a row is an aisle, and seats
+ * across it are not side by side. Better grades come first, and restricted-view seats come last. Wheelchair spaces and
+ * their companion seats are given only on request.
  *
- * A group is split only when there are not enough seats side by side: over consecutive rows if one part of the venue has
- * room for all, otherwise over the fewest parts, near each other, with nobody alone if possible.
+ * A group is split only when there are not enough seats side by side. It is spread over consecutive rows if one part of
+ * the auditorium has room for everyone, and otherwise over as few nearby parts as possible, avoiding seating anyone
+ * alone.
  *
  * The search visits the best blocks first, and stops when no remaining block can be better.
  * @returns fewer than `most` groups, or none, when the seats run out
@@ -52,17 +53,20 @@ export function bestGroups(parts: readonly SeatedPart[], request: BestRequest): 
 /** A group with at least this fraction of the best score is just as good to a customer. */
 const asGoodFrom = 0.95
 
-/** The first of `ranked` and the groups that are about as good: split no further, and with nearly its score. */
+/**
+ * The first group in `ranked`, plus those that are about as good, meaning that they are no more split and score almost as
+ * well.
+ */
 export function aboutAsGood(ranked: readonly BestGroup[]): BestGroup[] {
   const [best] = ranked
   if (!best) return []
   return ranked.filter(group => isAsParted(group, best) && group.score >= asGoodFrom * best.score)
 }
 
-/** Whether two groups have the same number of pieces, in the same number of parts of the venue. */
+/** Whether two groups have the same number of pieces, in the same number of parts of the auditorium. */
 export const isAsParted = (a: BestGroup, b: BestGroup) => a.pieces === b.pieces && a.patches === b.patches
 
-/** Counts each area's free ordinary seats and wheelchair places in these zones, side by side or not. */
+/** Counts each area's available ordinary seats and wheelchair spaces in these zones, whether adjacent or not. */
 export function leftOf(
   parts: readonly SeatedPart[],
   zones: readonly string[],
@@ -78,14 +82,14 @@ export function leftOf(
   )
 }
 
-/** `looked`: the blocks that were looked at; all of them when fewer than `most` runs were found. */
+/** `looked` lists the blocks that were searched, which is all of them if fewer than `most` runs were found. */
 function sideBySide(
   blocks: Iterator<AvailableBlock>,
   { count, most, wheelchairs = 0 }: BestRequest,
 ): { runs: SeatRun[]; looked: AvailableBlock[] } {
   const runs: SeatRun[] = []
   const looked: AvailableBlock[] = []
-  /** The best run of each block that was looked at. */
+  /** The best run in each block searched so far. */
   const open: SeatRun[] = []
   const look = (of: AvailableBlock) => {
     const run = cheapest(runsOf(of, count, wheelchairs))

@@ -6,7 +6,7 @@ const range = fc
   .record({ areaId: fc.constantFrom('hall', 'floor'), first: fc.nat(60), length: fc.nat(12) })
   .map(({ areaId, first, length }) => ({ areaId, first, last: first + length }))
 
-it('names every slot once, whatever overlaps, and gets back to the fewest ranges', () => {
+it('lists every slot once despite overlaps, and converts back to the fewest ranges', () => {
   fc.assert(
     fc.property(fc.array(range), ranges => {
       const slots = slotsOf(ranges)

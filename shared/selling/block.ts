@@ -6,7 +6,7 @@ import { place } from '../orders/order'
 export const holdKind = z.enum(holdKinds)
 export type HoldKind = z.infer<typeof holdKind>
 
-/** Why the venue keeps a place from sale. */
+/** Why the venue withholds a place from sale. */
 export const blockKind = z.enum([...holdKinds, 'group', 'kill', 'companion'])
 export type BlockKind = z.infer<typeof blockKind>
 
@@ -15,26 +15,26 @@ export const storedBlockKind = z.enum([...blockKind.options, 'withdrawn', 'other
 
 export const blockReason = z.string().max(300)
 
-/** For whom places are kept: a company, a department or a group. */
+/** Who the places are kept for: a company, a department or a group. */
 export const blockHolder = z.string().trim().max(80)
 
-/** What screens show of a block. */
+/** The details of a block that are shown on screen. */
 export const blockWhy = z.looseObject({
   kind: storedBlockKind,
   reason: blockReason,
   holder: blockHolder.optional(),
-  /** It ends by itself then, whatever its kind's rule says. */
+  /** The block is released automatically at this time, regardless of the rule for its kind. */
   releaseAt: instant.optional(),
-  /** Its kind's rule does not end it. */
+  /** The block is exempt from the release rule for its kind. */
   stays: z.boolean().optional(),
 })
 export type BlockWhy = z.infer<typeof blockWhy>
 
-/** What a manager says of a new block. */
+/** The details that a manager enters for a new block. */
 export const blockTerms = z.strictObject({ ...blockWhy.shape, kind: blockKind })
 export type BlockTerms = z.infer<typeof blockTerms>
 
-/** A block without what only the store needs. */
+/** A block without its storage-only fields. */
 export const whyOf = ({ kind, reason, holder, releaseAt, stays }: BlockWhy): BlockWhy => ({
   kind,
   reason,
@@ -61,12 +61,12 @@ export type SlotRange = z.infer<typeof slotRange>
 /** How many slots one step may block or unblock. */
 export const blockedAtOnce = 2_000
 
-/** How many slots `ranges` name, duplicates included. */
+/** The number of slots in `ranges`, including duplicates. */
 export function slotCount(ranges: readonly SlotRange[]): number {
   return ranges.reduce((sum, { first, last }) => sum + Math.max(0, last - first + 1), 0)
 }
 
-/** Every slot of `ranges` once, by area in the order named, ascending. */
+/** Each slot in `ranges` once, in ascending order within each area. Areas keep the order in which they are listed. */
 export function slotsOf(ranges: readonly SlotRange[]): { areaId: string; slot: number }[] {
   const byArea = new Map<string, Set<number>>()
   for (const { areaId, first, last } of ranges) {
@@ -79,7 +79,7 @@ export function slotsOf(ranges: readonly SlotRange[]): { areaId: string; slot: n
   )
 }
 
-/** The fewest ranges that name `places`: the inverse of `slotsOf` for places in its order. */
+/** The fewest ranges that cover `places`. This is the inverse of `slotsOf` if the places are in the order that it returns. */
 export function rangesOf(places: readonly { areaId: string; slot: number }[]): SlotRange[] {
   const ranges: SlotRange[] = []
   for (const { areaId, slot } of places) {
@@ -90,6 +90,6 @@ export function rangesOf(places: readonly { areaId: string; slot: number }[]): S
   return ranges
 }
 
-/** The agency that sells a held place. A quota without a name, or in the promoter's own, is the promoter's. */
+/** The agency that sells a held place. A quota with no holder, or in the promoter's name, belongs to the promoter. */
 export const agencyOf = ({ kind, holder }: BlockWhy, { presenter }: { presenter?: string | undefined }) =>
   kind === 'quota' && holder && holder !== presenter ? holder : undefined

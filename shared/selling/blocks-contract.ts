@@ -31,19 +31,19 @@ export const cannotTakeBlocks = refusing(
 
 const blocked = z.looseObject({ count: z.number() })
 
-/** Keeping places from sale, and giving them back. */
+/** Withholding places from sale and releasing them. */
 export const blocksContract = {
-  /** Blocks free places: all of them or none. At `releaseAt` they are free again. */
+  /** Blocks available places, either all of them or none. They are released at `releaseAt`. */
   block: writes('manager')
     .input(stepOnSlots.extend(blockTerms.shape))
     .output(blocked)
     .errors(refusing('SEAT_TAKEN', 'NOT_FOUND', 'IN_THE_PAST', 'LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
-  /** Blocks all places of a basket of this terminal, which ends with that. They are never free in between. */
+  /** Blocks all places in one of this terminal's baskets and closes the basket. The places never become available in between. */
   blockBasket: writes('manager')
     .input(blockTerms.extend({ operationId: id, basketId: id }))
     .output(z.looseObject({}))
     .errors(refusing('IN_THE_PAST', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED', 'NOT_ON_SALE')),
-  /** Changes why and until when places are blocked; `releaseAt: null` means by their kind's rule. */
+  /** Changes why and until when places are blocked. With `releaseAt: null`, the rule for their kind applies. */
   change: writes('manager')
     .input(
       stepOnSlots.extend({
@@ -53,12 +53,15 @@ export const blocksContract = {
     )
     .output(blocked)
     .errors(refusing('NOT_BLOCKED', 'IN_THE_PAST', 'EDITED_MEANWHILE')),
-  /** Frees blocked places: all of them or none. */
+  /** Releases blocked places, either all of them or none. */
   unblock: writes('manager')
     .input(stepOnSlots)
     .output(blocked)
     .errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
-  /** Takes blocked places into a basket of this terminal, if their kind lets the caller sell them. A place that comes back is blocked again. */
+  /**
+   * Moves blocked places into a basket at this terminal, if their kind lets the caller sell them. A place that is
+   * returned is blocked again.
+   */
   unblockIntoBasket: writes('cashier')
     .input(
       z.strictObject({

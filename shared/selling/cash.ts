@@ -2,7 +2,7 @@ import { Refusal } from '../contract/refusals'
 import type { Order, Payment } from '../orders/order'
 import type { Charges } from './charges'
 
-/** The smallest coin in minor units, where that is more than one. */
+/** The smallest coin in minor units, for currencies where it is more than one. */
 const coins: Record<string, number> = {
   AUD: 5,
   CAD: 5,
@@ -24,7 +24,7 @@ const coins: Record<string, number> = {
 export const coinOf = (currency: string, { roundsEuro }: Charges): number =>
   currency === 'EUR' && roundsEuro ? 5 : (coins[currency] ?? 1)
 
-/** The nearest sum that coins can make, half up. */
+/** Rounds to the nearest amount payable in coins, half up. */
 export const inCoins = (minor: number, coinMinor: number): number => Math.round(minor / coinMinor) * coinMinor
 
 /** What really changed hands for a payment or a refund, after any change. */
@@ -41,8 +41,8 @@ export const handedMinor = ({
 }: Pick<Payment, 'amountMinor' | 'tenderedMinor' | 'roundingMinor'>): number => tenderedMinor + roundingMinor
 
 /**
- * Rounds the cash that a sale or a step moves. An amount that the customer paid to the cent is not rounded.
- * @throws Refusal `PAYMENT_WRONG` if the customer handed over less than the rounded sum
+ * Rounds the cash in a sale or step. An amount that the customer paid exactly is not rounded.
+ * @throws Refusal `PAYMENT_WRONG` if the customer handed over less than the rounded amount
  */
 export function withCashRounded(order: Order, charges: Charges, before?: Order): Order {
   const { currency } = order

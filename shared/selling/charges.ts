@@ -19,7 +19,10 @@ export const fee = z.looseObject({
   currency,
 })
 
-/** What a production charges instead of the venue. A part that is absent follows the venue; a fee of zero is none. */
+/**
+ * A production's overrides for the venue's tax and fee. An absent part uses the venue's setting, and a fee of zero means
+ * no fee.
+ */
 const ownCharges = z.looseObject({ tax: tax.optional(), fee: fee.optional() })
 export const chargesByProduction = z.record(z.string(), ownCharges)
 
@@ -36,7 +39,7 @@ type ChargeableEvent = Pick<Event, 'eventId' | 'productionId' | 'currency'>
 
 const inCurrency = (code: string, one: Charges['fee']) => (one?.currency === code ? one : undefined)
 
-/** Undefined for a production that follows the venue. */
+/** Undefined for a production that uses the venue's settings. */
 export const chargesOfProduction = (
   productionId: string,
   { productions = {} }: Pick<Charges, 'productions'>,
@@ -50,11 +53,11 @@ function feeAt(event: ChargeableEvent, venue: Charges) {
 /** The fee on each ticket of this performance that is not free. */
 export const feeIn = (event: ChargeableEvent, venue: Charges): number => feeAt(event, venue)?.perTicketMinor ?? 0
 
-/** The tax in the prices of this performance. */
+/** The tax included in this performance's prices. */
 export const taxIn = (event: ChargeableEvent, venue: Charges): Charges['tax'] =>
   chargesOfProduction(productionOf(event), venue)?.tax ?? venue.tax
 
-/** What a ticket of this performance carries with it; nothing if its production follows the venue. */
+/** The charges stored on a ticket for this performance. Empty if its production uses the venue's settings. */
 export function ticketCharges(event: ChargeableEvent, venue: Charges): Pick<TicketLine, 'charges'> {
   const own = chargesOfProduction(productionOf(event), venue)
   if (!own) return {}
@@ -68,13 +71,13 @@ export function ticketCharges(event: ChargeableEvent, venue: Charges): Pick<Tick
   }
 }
 
-/** What a customer pays at this price: for a party, with the fee of each member. */
+/** What a customer pays at this price, including the fee for each member of a party. */
 export const withFeeMinor = (
   { priceMinor, party = 1 }: Pick<Price, 'priceMinor' | 'party'>,
   feeMinor: number,
 ): number => (priceMinor > 0 ? priceMinor + feeMinor * party : 0)
 
-/** The fees and the taxes of tickets that are sold now. */
+/** The fees and taxes for tickets sold now. */
 export function charged(
   { currency: ofOrder, lines, discounts }: PricedOrder & { currency: string },
   venue: Charges,

@@ -24,7 +24,7 @@ export const basket = z.looseObject({
   currency: z.string(),
   lines: z.array(ticketLine),
   fees: order.shape.fees,
-  /** In `totalMinor` already. */
+  /** Already included in `totalMinor`. */
   taxes: order.shape.taxes,
   totalMinor: z.number(),
   deadlineInMs: z.number(),
@@ -34,7 +34,7 @@ export type Basket = z.infer<typeof basket>
 /** An expired reservation that was released because somebody else needed its places. */
 const released = z.looseObject({
   number: z.string(),
-  /** Whose it was. */
+  /** The name on the reservation. */
   name: z.string().optional(),
   until: instant,
 })
@@ -103,9 +103,9 @@ const fromBasket = z.strictObject({
   basketId: id,
   orderId: id,
   buyer: nameId.optional(),
-  /** The language of the tickets; the venue's unless given. */
+  /** The language of the tickets. Defaults to the venue's. */
   language: language.optional(),
-  /** Articles and gift cards. They are never held: the page keeps them until the sale. */
+  /** Merchandise and gift cards. These are never held, so the page keeps track of them until the sale. */
   goods: wantedGoods.optional(),
   /** Voucher codes, in the order in which they apply. */
   vouchers: z.array(nameId).max(5).optional(),
@@ -113,7 +113,7 @@ const fromBasket = z.strictObject({
   approval: approval.optional(),
 })
 
-/** With a `collector`, the sale prints no tickets: they wait among the pick-ups. */
+/** With a `collector`, no tickets are printed at the time of sale. They are kept for collection. */
 const paidBasket = fromBasket.extend({
   payments: z.array(tender).min(1).max(10),
   collector: collector.optional(),
@@ -124,14 +124,14 @@ const receipt = z.looseObject({ order, changeMinor: z.number() })
 export type SaleReceipt = z.infer<typeof receipt>
 
 /**
- * Work that was interrupted when the terminal stopped: a sale that was not made, or a step on an order, done or not.
- * Without a `deal`, its content is unknown.
+ * Work that was interrupted when the terminal stopped: a sale that was not completed, or a step on an order, whether
+ * completed or not. Without `deal`, its contents are unknown.
  */
 const cutShort = z.looseObject({
   /** The id of the order, or of the step. */
   id: z.string(),
   orderId: z.string(),
-  /** When it was begun. */
+  /** When the work started. */
   at: z.string(),
   isDone: z.boolean(),
   deal: saleSummary.optional(),
@@ -139,10 +139,10 @@ const cutShort = z.looseObject({
 export type CutShort = z.infer<typeof cutShort>
 
 /**
- * The open work at this till. `recovered` are sales that the terminal stopped in the middle of and later found done:
- * their money was taken, but their tickets may not have been printed. `cutShort` is all other interrupted work. Both
- * stay until the next customer is served, or a cashier has read them. `paying` are orders that wait for a card device's
- * outcome, begun in any window, even before a restart.
+ * The open work at this till. `recovered` lists sales that were interrupted but later found to be complete, so the money
+ * was taken but the tickets may not have been printed. `cutShort` lists all other interrupted work. Both are kept until
+ * the next customer is served or a cashier has read them. `paying` lists orders awaiting a card device's result, started
+ * in any window, even before a restart.
  */
 const till = z.looseObject({
   baskets: z.array(basket),
@@ -154,7 +154,7 @@ export type Till = z.infer<typeof till>
 
 /** Selling. The page generates `basketId` and `orderId`; resending them retries the same sale. */
 export const sellingContract = {
-  /** This terminal's open baskets, live, in every one of its windows. */
+  /** A live feed of this terminal's open baskets, for all of its windows. */
   baskets: reads('cashier').input(z.strictObject({ resume })).output(feedOf(till, till)),
 
   /**
@@ -165,8 +165,9 @@ export const sellingContract = {
     .output(z.looseObject({})),
 
   /**
-   * Adds places to a basket, opening it if need be. All or nothing. The basket's places in `instead` are released in
-   * the same step, unless they are wanted again; so a group can grow or move without ever being without seats.
+   * Adds places to a basket, creating it if necessary. Either all are added or none. The basket's places listed in
+   * `instead` are released in the same step unless they are requested again, so a group can grow or move without ever
+   * losing its seats.
    */
   hold: writes('cashier')
     .input(
@@ -206,15 +207,16 @@ export const sellingContract = {
     .input(z.strictObject({ basketId: id, places: z.array(place).min(1).max(2_000) }))
     .output(z.looseObject({ basket: basket.optional() }))
     .errors(refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
-  /** Frees a whole basket. */
+  /** Releases a whole basket. */
   release: writes('cashier')
     .input(z.strictObject({ basketId: id }))
     .output(z.looseObject({}))
     .errors(refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
 
   /**
-   * Overrides the price of tickets: 0 makes a comp, and no price restores the listed one. A cashier needs a
-   * supervisor's approval, `about` the basket. The page generates `operationId`; resending it retries the same step.
+   * Overrides the price of tickets. A price of 0 makes a comp, and omitting the price restores the listed one. A cashier
+   * needs a supervisor's approval, `about` the basket. The page generates `operationId`; resending it retries the same
+   * step.
    */
   reprice: writesStep('price-changed')
     .input(
@@ -235,7 +237,7 @@ export const sellingContract = {
     .input(z.strictObject({ basketId: id, vouchers: z.array(nameId).max(5) }))
     .output(order.pick({ discounts: true, fees: true, taxes: true, totalMinor: true }))
     .errors(refusing('VOUCHER_UNUSABLE', 'HOLD_EXPIRED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'NOT_ON_SALE')),
-  /** Sells a basket. The prices are those of the hold. */
+  /** Sells a basket at the prices that applied when its places were held. */
   commit: writesStep('sale')
     .input(paidBasket)
     .output(receipt)
@@ -254,7 +256,7 @@ export const sellingContract = {
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
   /**
-   * Called before a card device is asked for money. The order keeps its places until `orders.settlePayment` records the
+   * Called before a payment is sent to a card device. The order keeps its places until `orders.settlePayment` records the
    * outcome, however long that takes. Gift cards among the payments are debited now.
    */
   beginPayment: writesStep('sale')
@@ -284,13 +286,13 @@ export const sellingContract = {
     )
     .output(receipt)
     .errors(cannotPay),
-  /** A cashier has read and dealt with these interrupted sales or steps, so no window shows them any more. */
+  /** Acknowledges these interrupted sales or steps, so that no window shows them any more. */
   told: reads('cashier')
     .input(z.strictObject({ ids: z.array(id).min(1).max(100) }))
     .output(z.looseObject({})),
   /**
-   * Determines for certain the outcome of a sale whose answer was lost: either the order exists, or a tombstone makes
-   * every late copy of the request fail. `wasCutShort`: every window reports the sale, or already has.
+   * Determines for certain the outcome of a sale whose response was lost. Either the order exists, or a tombstone makes
+   * any late copy of the request fail. `wasCutShort` means that every window reports the sale, or already has.
    */
   settle: writes('cashier')
     .input(z.strictObject({ orderId: id }))

@@ -62,7 +62,7 @@ function optimum(section: Section, taken: ReadonlySet<number>, count: number): n
   return least === undefined ? undefined : scoreOf(least)
 }
 
-/** The first seats side by side, from the first row's left end on. */
+/** The first run of adjacent seats, searching from the left end of the first row. */
 const firstFit = (section: Section, taken: ReadonlySet<number>, count: number) => {
   for (const group of sideBySide(section, taken, count)) return group
   return undefined
@@ -87,14 +87,14 @@ function filled(section: Section, seed: number, place: (taken: Set<number>, coun
   return taken
 }
 
-describe('in a hall of 2,000 seats that groups of one to eight fill to 70 %', () => {
+describe('in a 2,000-seat hall filled to 70 % by groups of one to eight', () => {
   const seeds = [1, 2, 3, 4, 5]
 
-  it('chooses as well as looking at every choice', () => {
+  it('chooses as well as an exhaustive search', () => {
     const section = bigHall()
     for (const seed of seeds.slice(0, 2)) {
       const random = chance(seed)
-      // Groups sit at random places: the worst case for the rule.
+      // Groups are seated at random, which is the worst case for the rule.
       const taken = filled(section, seed, (so, count) => {
         const all = [...sideBySide(section, so, count)]
         return (all[Math.floor(random() * all.length)] ?? []).map(seat => seat.slot)
@@ -108,7 +108,7 @@ describe('in a hall of 2,000 seats that groups of one to eight fill to 70 %', ()
     }
   })
 
-  it('has tills that choose among the best few choose 95 % as well, every time', () => {
+  it('always scores at least 95 % of the optimum when tills pick among the best few', () => {
     const section = bigHall()
     for (const seed of seeds.slice(0, 1)) {
       const random = chance(seed)
@@ -127,7 +127,7 @@ describe('in a hall of 2,000 seats that groups of one to eight fill to 70 %', ()
     }
   })
 
-  it('leaves fewer seats alone than the first that fit', () => {
+  it('leaves fewer lone seats than first fit', () => {
     const section = bigHall()
     const count = (place: (taken: Set<number>, count: number) => number[]) =>
       seeds.reduce((sum, seed) => sum + loneSeats(section, filled(section, seed, place)), 0)

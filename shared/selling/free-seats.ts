@@ -3,48 +3,49 @@ import { type SeatingBlock, blocksOf, isForAnybody } from '../halls/seating-bloc
 import type { Seat, Section, Stage } from '../halls/venue'
 import { rivalsIn } from './rivals'
 
-/** One seated part of an event's venue. */
+/** One seated part of an event's auditorium. */
 export interface SeatedPart {
   areaId: string
   section: Section
-  /** The stage that its seats face, if the venue names one. */
+  /** The stage that its seats face, if the plan specifies one. */
   stage?: Stage | undefined
   isFree(slot: number): boolean
 }
 
-/** A block with its free seats; each list has one entry per seat. */
+/** A block with its seat availability. Each list has one entry per seat. */
 export interface AvailableBlock {
   areaId: string
   block: SeatingBlock
-  /** Free ordinary seats of any zone: a leftover seat could still be sold together with these. */
+  /** Available ordinary seats in any zone. A leftover seat could still be sold together with these. */
   free: boolean[]
-  /** Free and of a zone that is asked for. */
+  /** Available seats in a requested zone. */
   wanted: boolean[]
 }
 
-/** Seats side by side: `count` of a block, from its seat `start` on. */
+/** `count` adjacent seats in a block, starting at index `start`. */
 export interface SeatSpan {
   of: AvailableBlock
   start: number
   count: number
 }
 
-/** A span that may be given, and what it costs. */
+/** A span that can be offered, with its cost. */
 export interface SeatRun extends SeatSpan {
-  /** Mean distance from the best point of the venue, in seat widths, and what leaving a single seat adds to it. */
+  /** The mean distance from the best point in the auditorium, in seat widths, plus any penalty for leaving a lone seat. */
   cost: number
   /** How many more lone seats there are once this run is taken; negative if it takes a lone seat. */
   alone: number
 }
 
-/** Leaving one seat alone is as bad as sitting this many seat widths further away. */
+/** The cost, in seat widths, of leaving a lone seat. */
 export const aloneCost = 8
-/** The cost, in seat widths, of a companion who does not sit beside the wheelchair place. */
+/** The cost, in seat widths, of a companion who does not sit beside the wheelchair space. */
 const apartCost = 4
 
 /**
- * The blocks of all parts, the one with the best seat first. Free seats are looked up lazily, block by block.
- * @param isPutIn which of the wheelchair places that stand instead of other seats are in the rows; by default, none
+ * The blocks of all parts, ordered by their best seat. Availability is looked up lazily, block by block.
+ * @param isPutIn selects which of the wheelchair spaces that replace other seats are included in the rows. Defaults to
+ * none
  */
 export function* freeBlocks(
   parts: readonly SeatedPart[],
@@ -68,7 +69,10 @@ export function* freeBlocks(
   }
 }
 
-/** A table has no ends. Lists its seats from a free one that follows a taken one, so that no free run is cut in two. */
+/**
+ * A table has no ends, so list its seats from an available one that follows a taken one. That way no available run is cut
+ * in two.
+ */
 function fromFreeSeat(table: SeatingBlock, { isFree }: SeatedPart): SeatingBlock {
   const free = table.seats.map(({ slot }) => isFree(slot))
   const first = free.findIndex((isFree, n) => isFree && !free.at(n - 1))
@@ -80,8 +84,8 @@ function fromFreeSeat(table: SeatingBlock, { isFree }: SeatedPart): SeatingBlock
 export const leastCost = (block: SeatingBlock, count: number) => block.lowestCost - (count === 1 ? aloneCost : 0)
 
 /**
- * The runs of `count` seats of a block that may be given: free, of the right zones, with exactly `wheelchairs`
- * wheelchair places, and companion seats only beside their own wheelchair place.
+ * The runs of `count` seats in a block that can be offered. They are available, in the right zones, have exactly
+ * `wheelchairs` wheelchair spaces, and include companion seats only beside their own wheelchair space.
  */
 export function* runsOf(of: AvailableBlock, count: number, wheelchairs: number): Generator<SeatRun> {
   const { block, wanted } = of
@@ -110,7 +114,7 @@ export function seatsOf({ of, start, count }: SeatSpan): readonly Seat[] {
   return of.block.seats.slice(start, start + count)
 }
 
-/** Notes that the seats of a run are not free any more. */
+/** Marks the seats of a run as taken. */
 export function take({ of, start, count }: SeatSpan): void {
   of.free.fill(false, start, start + count)
   of.wanted.fill(false, start, start + count)
@@ -125,12 +129,12 @@ export function middleOf(run: SeatSpan): Point {
   }
 }
 
-/** How far the middle of a run is from the line of the stage's middle, in seat widths. */
+/** The distance from the middle of a run to the stage's centre line, in seat widths. */
 export const fromCentre = (run: SeatSpan): number => Math.abs(run.of.block.facing.aside(middleOf(run)))
 
 const plain = { fit: true, apart: 0 }
 
-/** `apart`: how many wheelchair places go without their companion seat although somebody comes along. */
+/** `apart` counts the wheelchair spaces that lack their companion seat even though the party includes a companion. */
 function kindsFit(seats: readonly Seat[], wheelchairs: number): { fit: boolean; apart: number } {
   if (wheelchairs === 0) return { fit: seats.every(seat => isForAnybody(seat.kind)), apart: 0 }
   const places = seats.filter(seat => seat.kind === 'wheelchair')
@@ -149,7 +153,7 @@ function leftAlone(of: AvailableBlock, start: number, count: number): number {
   return aloneBeside(of, start, end) - wasAlone
 }
 
-/** How many lone free seats remain just before `start` and at `end` when the seats between are taken. */
+/** How many lone seats remain just before `start` and at `end` once the seats in between are taken. */
 export function aloneBeside({ free }: AvailableBlock, start: number, end: number): number {
   const before = free[start - 1] && !free[start - 2] ? 1 : 0
   const behind = free[end] && !free[end + 1] ? 1 : 0

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { countSlots, slotState, withSlots } from './occupancy'
 
-it('puts changes into packed slots and leaves out what is past their end', () => {
+it('applies changes to packed slots and ignores those past the end', () => {
   expect(
     withSlots('....', [
       [1, slotState.sold],

@@ -1,6 +1,6 @@
 /**
- * What the screens know of one area's slots, packed: one character a slot, index = slot. Plain text survives every
- * transport, is compared with `===`, and 50,000 seats are 50 KB.
+ * The state of one area's slots for the screens, packed as one character per slot and indexed by slot. Plain text
+ * survives every transport, can be compared with `===`, and takes 50 KB for 50,000 seats.
  */
 export const slotState = {
   free: '.',
@@ -8,7 +8,7 @@ export const slotState = {
   reserved: 'r',
   sold: 's',
   blocked: 'b',
-  /** A free wheelchair place that stands instead of other seats. It can be taken, but does not count as left. */
+  /** An available wheelchair space that replaces other seats. It can be taken, but is not counted as remaining. */
   spare: 'w',
   /** The place has no claim, but [a rival](./rivals.ts) has one. */
   ended: 'x',
@@ -17,20 +17,20 @@ export const slotState = {
 } as const
 export type SlotState = (typeof slotState)[keyof typeof slotState]
 
-/** The states that follow from a slot's own claim alone. */
+/** The states that depend only on a slot's own claim. */
 export type ClaimState = (typeof slotState)['free' | 'held' | 'reserved' | 'sold' | 'blocked']
 
 /** Whether a place in this state can be taken. */
 export const canBeTaken = (state: string | undefined): boolean =>
   state === slotState.free || state === slotState.spare
 
-/** `states` with each `[slot, state]` of `changes` put in; slots past the end are ignored. */
+/** Applies each `[slot, state]` in `changes` to `states`. Slots past the end are ignored. */
 export function withSlots(
   states: string,
   changes: readonly (readonly [slot: number, state: SlotState])[],
 ): string {
   if (changes.length === 0) return states
-  // Copies the text between two changes as one slice, so that changing one seat of 50,000 loops over no others.
+  // Copy the text between changes as one slice, so that changing one seat of 50,000 does not loop over the rest.
   const last = new Map(changes)
   const slots = [...last.keys()].filter(slot => slot >= 0 && slot < states.length).sort((a, b) => a - b)
   const pieces: string[] = []

@@ -2,7 +2,7 @@ import { distance } from '../halls/row-order'
 import type { Seat } from '../halls/venue'
 import { type SeatSpan, seatsOf } from './free-seats'
 
-/** Seats at most so far apart, in pitches, are neighbours: side by side, in front or behind. An aisle is wider. */
+/** The maximum distance, in pitches, between neighbouring seats (beside, in front or behind). An aisle is wider. */
 const neighboursWithin = 1.9
 
 /** Maps each span to the spans that have a seat beside, in front of or behind one of its seats. */
@@ -23,8 +23,8 @@ export function neighboursOf<S extends SeatSpan>(spans: readonly S[]): Neighbour
 }
 
 /**
- * Groups spans into patches: one behind the other, without an aisle between them. People in one patch can talk to each
- * other over their shoulders.
+ * Groups spans into patches, which are spans in consecutive rows with no aisle between them. People in one patch can talk
+ * to each other over their shoulders.
  */
 export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
   const patches: S[][] = []
@@ -48,7 +48,7 @@ export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
 interface SpanBounds<S extends SeatSpan> {
   span: S
   seats: readonly Seat[]
-  /** How far away its neighbours may be, in seat widths. */
+  /** The maximum distance to its neighbours, in seat widths. */
   reach: number
   left: number
   right: number

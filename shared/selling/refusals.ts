@@ -10,11 +10,11 @@ export const sellingRefusals = {
     data: z.looseObject({
       areaName: z.string(),
       left: z.number(),
-      /** By area, where several sell it. */
+      /** A breakdown by area, if the ticket is sold in several. */
       where: z.array(placesLeft).optional(),
-      /** Further places that other tills hold, and may let go. */
+      /** Additional places that other tills are holding and may release. */
       inBaskets: z.number().optional(),
-      /** The shortage is of wheelchair places. */
+      /** The shortage is of wheelchair spaces. */
       wheelchairPlaces: z.boolean().optional(),
     }),
   },
@@ -30,7 +30,7 @@ export const sellingRefusals = {
     status: 409,
     data: z.looseObject({ expectedMinor: z.number(), actualMinor: z.number(), currency: z.string() }),
   },
-  /** A price for a party is sold in multiples of `needs`; a price from a number of tickets, from `needs` on. */
+  /** A group price must be sold in multiples of `needs`. A minimum-quantity price requires at least `needs` tickets. */
   PRICE_NOT_MET: {
     status: 409,
     data: z.looseObject({
@@ -40,7 +40,7 @@ export const sellingRefusals = {
       has: z.number(),
     }),
   },
-  /** An article has another price by now. Without a `name`, it is no longer sold. */
+  /** A merchandise item's price has changed. If `name` is absent, the item is no longer sold. */
   ARTICLE_CHANGED: { status: 409, data: z.looseObject({ name: z.string().optional() }) },
   /** `why: 'gone'`: the basket disappeared before its deadline, and this till does not know who ended it. */
   HOLD_EXPIRED: {
@@ -52,7 +52,7 @@ export const sellingRefusals = {
     }),
   },
   BASKET_CHANGED: { status: 409, data: none },
-  /** Somebody moved or freed the basket: `terminalId` is where it is now, or who freed it. */
+  /** Someone moved or released the basket. `terminalId` is the terminal that now has it, or the one that released it. */
   BASKET_TAKEN: {
     status: 409,
     data: z.looseObject({ how: basketEnd, byName: z.string(), terminalId: z.string() }),
@@ -64,7 +64,7 @@ export const sellingRefusals = {
     data: z.looseObject({ dueMinor: z.number(), paidMinor: z.number(), currency: z.string() }),
   },
   LIMIT_EXCEEDED: { status: 409, data: z.looseObject({ name: message, limit: z.number() }) },
-  /** A guest list needs more places than its hold has. */
+  /** A guest list needs more places than are held for it. */
   TOO_FEW_HELD: { status: 409, data: z.looseObject({ needed: z.number(), held: z.number() }) },
   ONE_CURRENCY: { status: 409, data: none },
   /** Another sale already has this id. */

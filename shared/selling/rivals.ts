@@ -2,12 +2,12 @@ import type { TakenPlace } from '../contract/refusals'
 import type { Seat, Section } from '../halls/venue'
 
 /*
- * A wheelchair place may stand where ordinary seats are taken out. The place and each of these seats are rivals:
- * whichever is claimed first ends the other, until its claim is gone.
+ * A wheelchair space may replace ordinary seats, which are then taken out. The space and each of those seats are rivals.
+ * Claiming one makes the other unavailable until the claim is removed.
  */
 
 interface Rivals {
-  /** The wheelchair places that stand instead of other seats. */
+  /** The wheelchair spaces that replace other seats. */
   spares: readonly Seat[]
   /** The rivals of each slot that has any. */
   bySlot: ReadonlyMap<number, readonly number[]>
@@ -31,7 +31,7 @@ export function rivalsIn(section: Section): Rivals {
   return { spares, bySlot }
 }
 
-/** Makes a test for the seats that can be taken: neither they nor their rivals are claimed. */
+/** Returns a predicate for seats that can be taken, meaning that neither they nor their rivals are claimed. */
 export function freeOfRivals(
   section: Section,
   isUnclaimed: (slot: number) => boolean,
@@ -43,5 +43,5 @@ export function freeOfRivals(
 
 export type EndedPlace = NonNullable<TakenPlace['ends']>
 
-/** The requested place that `taken` keeps from the customer: itself, or the place that it has ended. */
+/** The requested place that is unavailable because of `taken`: either that place itself or the rival that it blocks. */
 export const placeLost = (taken: TakenPlace): TakenPlace => ({ ...taken, ...taken.ends })

@@ -15,12 +15,12 @@ export type SaleSummaryPart = z.infer<typeof part>
  * terminal stops in the middle.
  */
 export const saleSummary = z.looseObject({
-  /** As the audit trail calls it: `sale`, `reservation`, `refund`… */
+  /** The action name in the audit trail, such as `sale`, `reservation` or `refund`. */
   action: z.string(),
   /** The number of the order that a step changes. An order that is still being created has no final number. */
   number: z.string().optional(),
   eventNames: z.array(z.string()),
-  /** The start of each of those. */
+  /** The start time of each of those events. */
   eventStarts: z.array(z.string()).optional(),
   tickets: z.number().int(),
   currency,

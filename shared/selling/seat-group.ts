@@ -17,23 +17,23 @@ export type BestReason =
 /** Seats that could be given together. */
 export interface BestGroup {
   seats: readonly { areaId: string; row: string; seat: Seat }[]
-  /** 1: all side by side. */
+  /** The number of separate runs. 1 means that all seats are side by side. */
   pieces: number
-  /** 1: all in one part of the venue, row behind row. */
+  /** The number of patches. 1 means consecutive rows in one part of the auditorium. */
   patches: number
-  /** 100 at the best point of the venue, 50 at twenty seat widths from it. */
+  /** 100 at the best point in the auditorium, and 50 at twenty seat widths from it. */
   score: number
   reasons: readonly BestReason[]
 }
 
-/** Where the score has fallen to half, in seat widths from the best point. */
+/** The distance from the best point, in seat widths, at which the score is halved. */
 const halfScoreAt = 20
 /** A row within this many seat widths of the best row is a good row. */
 const goodRowWithin = 3
-/** Seats are central if their middle is within this many seat widths of the stage's middle. */
+/** Seats are central if their midpoint is within this many seat widths of the stage's centre line. */
 const centralWithin = 3
 
-/** The group that sits on `runs`. The other runs are placed near the first. */
+/** Builds a group from `runs`. The other runs are placed near the first. */
 export function groupOf(runs: readonly SeatRun[]): BestGroup {
   const seats = runs.flatMap(run =>
     seatsOf(run).map(seat => ({ areaId: run.of.areaId, row: run.of.block.row, seat })),

@@ -3,20 +3,20 @@ import { type AvailableBlock, middleOf, type SeatRun, runsOf, type SeatSpan, tak
 import { type Neighbours, neighboursOf, patchesOf } from './patches'
 import { spreadOf } from './seat-group'
 
-/** Free ordinary seats, of which a group can get some or all. */
+/** Available ordinary seats, some or all of which can go to a group. */
 interface SeatingSpace {
   length: number
   middle: Point
-  /** Mean distance of its seats from the best point of the venue. */
+  /** The mean distance of its seats from the best point in the auditorium. */
   cost: number
 }
 
-/** A maximal span of free seats side by side. */
+/** A maximal span of adjacent available seats. */
 interface CandidateSpan extends SeatingSpace, SeatSpan {}
 
-/** Stretches one behind the other, without an aisle between them. */
+/** Stretches in consecutive rows, with no aisle between them. */
 interface Patch extends SeatingSpace {
-  /** The longest first. */
+  /** Longest first. */
   stretches: readonly CandidateSpan[]
   neighbours: Neighbours<CandidateSpan>
   /** The cost of its best stretch. */
@@ -25,16 +25,16 @@ interface Patch extends SeatingSpace {
 
 /** How many patches with room for the whole group are tried in each area. */
 const patchesTried = 3
-/** How many centres a split is tried around. */
+/** How many centres to try when splitting a group. */
 const centresTried = 8
-/** To sit by oneself is as bad as sitting this many seat widths further from the best point. */
+/** The cost, in seat widths, of seating someone alone. */
 const alonePersonCost = 12
 
 /**
- * Seats `count` people who cannot all sit side by side: in consecutive rows if one part of the venue has room for all,
- * otherwise in the fewest parts, near each other, with nobody alone if possible. Wheelchair users keep as many of their
- * party beside them as fit.
- * @returns undefined when there are not enough seats at all
+ * Seats `count` people who cannot all sit side by side. Uses consecutive rows if one part of the auditorium has room for
+ * everyone, and otherwise as few nearby parts as possible, avoiding seating anyone alone. Wheelchair users keep as many
+ * of their party beside them as will fit.
+ * @returns undefined if there are not enough seats at all
  */
 export function splitRuns(
   blocks: readonly AvailableBlock[],
@@ -49,7 +49,7 @@ export function splitSeats(blocks: readonly AvailableBlock[], count: number, nea
   let best: SplitSeating | undefined
   const patches: Patch[] = []
   for (const { lowestCost, blocks: own } of byArea(blocks)) {
-    // The group fits into one part of the venue, and no remaining area can be better.
+    // The group fits into one part of the auditorium, and no remaining area can be better.
     if (best && best.cost <= apartCost + lowestCost) return best.runs
     const found = patchesIn(own)
     patches.push(...found)
@@ -175,7 +175,10 @@ function lengthOf(largestFirst: readonly SeatingSpace[], pieces: number, without
   return seats
 }
 
-/** Picks at most `pieces` rooms for `count` people: `centre`, then each time the nearest that lets the rest fit. */
+/**
+ * Picks at most `pieces` rooms for `count` people, starting with `centre` and then repeatedly adding the nearest room
+ * that still lets the rest fit.
+ */
 function gather<R extends SeatingSpace>(
   rooms: readonly R[],
   centre: R,
@@ -199,7 +202,7 @@ function gather<R extends SeatingSpace>(
   return chosen
 }
 
-/** The best seats for `count` people of a patch that has room for them. */
+/** The best seats for `count` people within a patch that has room for them. */
 function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point | undefined): SeatRun[] {
   let best: SplitSeating | undefined
   const choices = [...fewestRooms(stretches, count, near), ...grown(stretches, neighbours, count, near)]
@@ -252,10 +255,10 @@ function costOf(runs: readonly SeatRun[], near: Point | undefined): number {
   )
 }
 
-/** Larger than the width of any venue. */
+/** Larger than the width of any auditorium. */
 const apartCost = 1_000
 
-/** Seats `count` people on the stretches, the first one full, nobody by themselves where that can be helped. */
+/** Seats `count` people in the stretches, filling the first one and avoiding seating anyone alone. */
 function seated(stretches: readonly CandidateSpan[], count: number, near: Point | undefined): SeatRun[] | undefined {
   let rest = count
   const sizes = stretches.map(({ length }) => {
@@ -286,15 +289,15 @@ function seated(stretches: readonly CandidateSpan[], count: number, near: Point 
 }
 
 /**
- * Picks the wheelchair places with as many of the party as fit beside them, and the rest as near as possible. If there
- * are not enough wheelchair places side by side, each gets one companion, as long as there are companions left.
+ * Picks the wheelchair spaces with as many of the party as fit beside them, and seats the rest as near as possible. If
+ * there are not enough adjacent wheelchair spaces, each gets one companion until the companions run out.
  */
 function aroundWheelchairs(
   blocks: readonly AvailableBlock[],
   count: number,
   wheelchairs: number,
 ): SeatRun[] | undefined {
-  // Works on a copy, in which each piece marks its seats as taken for the next.
+  // Work on a copy, so that each piece can mark its seats as taken before the next is chosen.
   const copies = blocks.map(of => ({ ...of, free: [...of.free], wanted: [...of.wanted] }))
   const runs: SeatRun[] = []
   const place = (size: number, places: number): boolean => {

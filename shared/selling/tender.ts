@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { amountMinor } from '../base/money'
 
-/** The printed reference of a device or a gift card; never a card number. */
+/** The reference printed by a device or on a gift card. Never a payment card number. */
 const reference = z.string().trim().min(1).max(80)
 
 /** One part of a payment. The parts add up to the amount due; excess cash is given back as change. */
@@ -25,10 +25,7 @@ export const collectTender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),
 ])
 
-/**
- * How money is given back; a gift card is credited, a donation stays with the venue, and an agency refunds what it took
- * itself.
- */
+/** A refund method. A gift card is credited, a donation stays with the venue, and an agency refunds the money that it took. */
 export const refundMethod = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('cash') }),
   z.strictObject({ method: z.literal('card'), reference: reference.optional() }),

@@ -4,12 +4,12 @@ import { wantedBest } from './wanted-best'
 const request = { pick: 'best', eventId: 'recital', count: 2, ticketType: 'hall' }
 const accepted = (more: object) => wantedBest.safeParse({ ...request, ...more }).success
 
-describe('a wish for the best seats', () => {
+describe('a request for the best available seats', () => {
   it.each([
     ['one price for all', { priceType: 'adult' }],
     ['a price for each', { priceTypes: ['adult', 'child'] }],
     ['an area and a wheelchair place', { priceType: 'adult', areaId: 'stalls', accessible: 1 }],
-  ])('names %s', (_, more) => expect(accepted(more)).toBe(true))
+  ])('can specify %s', (_, more) => expect(accepted(more)).toBe(true))
 
   it.each([
     ['no price', {}],

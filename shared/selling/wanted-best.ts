@@ -2,8 +2,9 @@ import { z } from 'zod'
 import { id } from '../base/ids'
 
 /**
- * The best `count` numbered seats together, in one area or in all that the ticket type sells. `priceTypes` names the
- * price of each seat, `priceType` that of all. `accessible` of them are wheelchair places, with the others beside them.
+ * Requests the best `count` numbered seats together, in one area or in all areas of the ticket type. `priceTypes` gives a
+ * price for each seat, and `priceType` one price for all. `accessible` is how many must be wheelchair spaces, with the
+ * other seats beside them.
  */
 export const wantedBest = z
   .strictObject({

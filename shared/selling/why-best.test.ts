@@ -5,7 +5,7 @@ import { seatingOf } from './why-best'
 const at = (...slots: number[]) => slots.map(slot => ({ areaId: 'hall', slot }))
 
 describe('seatingOf', () => {
-  it('says of seats in a row where they are, how far from the centre, and that they are side by side', () => {
+  it('reports the position of seats in a row, their distance from the centre, and that they are side by side', () => {
     const { pieces, reasons } = seatingOf([hall('.........')], at(3, 4, 5))
     expect(pieces).toMatchObject([{ row: 'A', slots: [3, 4, 5], labels: ['4', '5', '6'], fromCentre: 0 }])
     expect(reasons).toContain('side-by-side')
@@ -13,14 +13,14 @@ describe('seatingOf', () => {
     expect(reasons).not.toContain('leaves-a-lone-seat')
   })
 
-  it('says when a single seat is left beside them, and when an aisle or a row parts them', () => {
+  it('reports a lone seat left beside them, and a split across an aisle or rows', () => {
     expect(seatingOf([hall('x....x')], at(2, 3, 4)).reasons).toContain('leaves-a-lone-seat')
     const parted = seatingOf([hall('... ...', '......')], at(2, 3, 6))
     expect(parted.pieces.map(({ slots }) => slots)).toEqual(expect.arrayContaining([[2], [3], [6]]))
     expect(parted.reasons).toContain('split')
   })
 
-  it('has a word for seats that the rule would never give together', () => {
+  it('handles seats that the rule would never offer together', () => {
     const wheel = hall('....')
     const seat = wheel.section.rows[0]?.seats[1]
     if (seat) Object.assign(seat, { kind: 'companion', companionOf: 99 })

@@ -9,11 +9,11 @@ export interface SeatGroupPart {
   /** In their order along the row. */
   slots: readonly number[]
   labels: readonly string[]
-  /** How far the middle of the piece is from the line of the stage's middle, in seat widths. */
+  /** The distance from the middle of the piece to the stage's centre line, in seat widths. */
   fromCentre: number
 }
 
-/** A group as it sits: why it is good, and where its pieces are, the largest first. */
+/** A group's seating: why it is good, and where its pieces are, largest first. */
 export interface SeatingExplanation extends Pick<BestGroup, 'reasons' | 'score' | 'patches'> {
   pieces: readonly SeatGroupPart[]
 }
@@ -51,7 +51,8 @@ function runAt(of: SeatRun['of'], start: number, count: number): SeatRun {
   const seats = of.block.seats.slice(start, start + count)
   const wheelchairs = seats.filter(seat => seat.kind === 'wheelchair').length
   for (const run of runsOf(of, count, wheelchairs)) if (run.start === start) return run
-  // Chosen by hand, such as a companion seat without its wheelchair place: the rule would not give it.
+  // The rule would never offer these seats, so they were chosen by hand, such as a companion seat without its wheelchair
+  // space.
   const cost = of.block.costs.slice(start, start + count).reduce((sum, each) => sum + each, 0) / count
   return { of, start, count, alone: 0, cost }
 }

@@ -40,7 +40,7 @@ export const venueActions = {
   'signing-device-set': z.object({ device: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
   'public-address-set': z.object({ url: text.nullable() }),
-  /** An order's documents were queued as an email. The address stands only in the message. */
+  /** An order's documents were queued as an email. The address is stored only in the message. */
   'mail-queued': z.object({ number: text }),
   'circular-written': z.object({ eventId: text }),
   'card-device-set': z.object({ kind: text }),
@@ -48,7 +48,7 @@ export const venueActions = {
   'backup-folder-set': folder,
   'window-set': storedAudienceRules,
   'cancelling-set': z.object({ isAllowed: z.boolean() }),
-  /** The tickets of an order that no cashier has sold went to a printer. `order` is its number. */
+  /** The tickets of an order that was not sold by a cashier were sent to a printer. `order` is its number. */
   'tickets-handed-out': z.object({ order: text }),
   'ticket-key-drawn': z.object({ publicKey: text }),
   'ticket-key-revoked': z.object({ publicKey: text, reason: text }),

@@ -11,7 +11,7 @@ import { refusing } from '../contract/refusals'
 const minuteMs = 60_000
 const dayMs = 86_400_000
 
-/** The house: its details for paper and screens, its time zone and its currency. */
+/** The venue's details for documents and screens, its time zone and its currency. */
 export const venueSettings = z.strictObject({
   name: z.string().trim().min(1).max(120),
   city: z.string().trim().max(120),
@@ -20,19 +20,19 @@ export const venueSettings = z.strictObject({
   /** Both are printed on invoices and receipts. */
   taxNumber: z.string().trim().max(40),
   bankAccount: z.string().trim().max(120),
-  /** A sentence at the foot of every paper. */
+  /** A sentence printed at the foot of every document. */
   paperNote: z.string().trim().max(160),
-  /** The colour of the venue on its documents, such as `#1f4fd6`; empty: the application's. */
+  /** The venue's colour on its documents, such as `#1f4fd6`. If empty, the application's colour is used. */
   accent: z.union([z.literal(''), z.string().regex(/^#[0-9a-f]{6}$/)]),
   /** The currency of new events; existing events keep theirs. */
   currency,
   timeZone: z.string().min(1).max(60).refine(isTimeZone, { message: 'no such time zone' }),
-  /** When one business day ends and the next begins. A caller that names it nowhere leaves it as it is. */
+  /** When one business day ends and the next begins. It is left unchanged if the caller omits it throughout. */
   businessDayStartsAt: z.iso.time({ precision: -1 }).default(usualDayStart),
 })
 export type VenueSettings = z.infer<typeof venueSettings>
 
-/** How this venue sells. Durations may be accurate only to the second. */
+/** The venue's sales rules. Durations may be accurate only to the second. */
 export const sellingSettings = z.strictObject({
   holdTtlMs: z.number().int().min(minuteMs).max(dayMs),
   maxExtensions: z.number().int().min(0).max(100),
@@ -48,7 +48,7 @@ export const sellingSettings = z.strictObject({
       basisPoints: z.number().int().min(0).max(10_000),
     })
     .nullable(),
-  /** Cash in euro is rounded to five cents. */
+  /** Cash payments in euros are rounded to five cents. */
   roundsEuro: z.boolean(),
   /** Names of price types whose free tickets need no approval. */
   freeToAll: z.array(z.string().trim().min(1).max(40)).max(40),
@@ -61,7 +61,7 @@ export const sellingSettings = z.strictObject({
 })
 export type SellingSettings = z.infer<typeof sellingSettings>
 
-/** A production's own tax and fee. `null`: as the venue. A fee of zero is none. */
+/** A production's own tax and fee. `null` uses the venue's setting, and a fee of zero means no fee. */
 export const productionCharges = z.strictObject({
   tax: sellingSettings.shape.tax,
   fee: sellingSettings.shape.fee.unwrap().extend({ perTicketMinor: priceMinor }).nullable(),
@@ -69,7 +69,7 @@ export const productionCharges = z.strictObject({
 export type ProductionCharges = z.infer<typeof productionCharges>
 
 const settings = z.looseObject({
-  /** Absent until somebody gave the venue a name. */
+  /** Absent until the venue has been given a name. */
   house: z.looseObject(venueSettings.shape).optional(),
   selling: z.looseObject(sellingSettings.shape),
 })
@@ -82,12 +82,12 @@ export const settingsContract = {
   /** The current settings, with defaults for those that were never set. */
   read: reads('manager').output(settings),
 
-  /** `seen` is absent where there is no venue yet. */
+  /** `seen` is absent if the venue has not been set up yet. */
   setHouse: writes('admin')
     .input(z.strictObject({ seen: venueSettings.optional(), wanted: venueSettings }))
     .output(z.looseObject(venueSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Sets the card device of this till only, and forgets a terminal that it has driven. */
+  /** Sets the card device for this till only, and forgets any card terminal that it was connected to. */
   setCardDevice: writes('manager')
     .input(z.strictObject({ operationId: id, kind: answeredDeviceKind }))
     .output(z.looseObject({}))
@@ -97,7 +97,7 @@ export const settingsContract = {
     .input(z.strictObject({ operationId: id, terminalId: id, name: z.string().trim().min(1).max(80) }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
-  /** Raises the venue to the level of this release, for good: no older till starts or sells in it afterwards. */
+  /** Permanently upgrades the venue to this release's format version. Older tills can no longer start or sell afterwards. */
   raiseFormatVersion: writes('admin')
     .input(z.strictObject({}))
     .output(z.looseObject({}))
@@ -106,12 +106,15 @@ export const settingsContract = {
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** They hold for every date of the production, also for later ones. Tickets that are held or sold keep theirs. */
+  /**
+   * The charges apply to every date of the production, including dates added later. Tickets already held or sold keep
+   * their charges.
+   */
   setCharges: writes('manager')
     .input(z.strictObject({ productionId: id, seen: productionCharges, wanted: productionCharges }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'HOUSE_NOT_RAISED')),
-  /** The languages of the venue's books and tickets, and its own names in each. */
+  /** The venue's languages for accounts and tickets, and its own names in each language. */
   setLanguages: writes('manager')
     .input(z.strictObject({ seen: venueLanguages.strict(), wanted: venueLanguages.strict() }))
     .output(z.looseObject({}))

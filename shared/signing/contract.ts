@@ -4,13 +4,13 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { signingDeviceKinds } from './signing'
 
-/** `null`: the till signs nothing. */
+/** `null` means that the till does not sign anything. */
 const device = z.enum(signingDeviceKinds).nullable()
 
 /** The device that signs this till's receipts and Z reports. */
 export const signingContract = {
   device: reads('manager').input(z.strictObject({})).output(z.looseObject({ device })),
-  /** The device signs from the next receipt on. Earlier signatures stay. */
+  /** The device is used from the next receipt onwards. Earlier signatures are kept. */
   setDevice: writes('manager')
     .input(z.strictObject({ operationId: id, device }))
     .output(z.looseObject({}))

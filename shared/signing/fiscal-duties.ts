@@ -1,6 +1,6 @@
 /**
- * The countries whose rules for tills this application does not meet, each with the page that says so. The README
- * names the same pages.
+ * The countries whose till regulations this application does not meet, each with a link to the source. The README lists
+ * the same links.
  */
 export const barredCountries = [
   { country: 'AT', source: 'https://docs.pretix.eu/trust/fiscal/austria/' },

@@ -8,7 +8,7 @@ interface GridPlanOptions {
   change?(seat: PlanSeat): Partial<PlanSeat> | null | undefined
 }
 
-/** A plan of straight rows before a stage. Its sections are `s1`, `s2`…, ten side by side; its zones are `a` and `b`. */
+/** A plan of straight rows facing a stage. Its sections are `s1`, `s2`…, laid out ten across, and its zones are `a` and `b`. */
 export function gridPlan({ sections = 1, rows, seats, change }: GridPlanOptions): HallPlan {
   const from1 = (length: number) => Array.from({ length }, (_, n) => n + 1)
   const seatOf = (section: number, row: number, number: number): PlanSeat[] => {

@@ -16,7 +16,7 @@ export const venue: VenueTerms = {
 }
 const nowMs = Date.parse('2027-01-01T12:00:00Z')
 
-/** Reads a file as the list that it seems to be, for a venue with one hall. */
+/** Reads a file as its detected kind of list, for a venue with one hall. */
 export function read(content: string | Uint8Array, answers: ImportAnswers = {}) {
   const table = openTable(typeof content === 'string' ? strToU8(content) : content)
   const kind = kinds.find(kind => kind === kindOf(table))

@@ -18,7 +18,7 @@ export function tried(file: string | Uint8Array, answers: PlanAnswers = {}, befo
   return trial
 }
 
-/** Each row as `Stalls A: 1 2 | 3`, where `|` stands between seats that are not neighbours. */
+/** Each row as `Stalls A: 1 2 | 3`, where `|` separates seats that are not adjacent. */
 export const rowsIn = ({ plan }: PlanImportPreview): string[] =>
   plan.sections.flatMap(({ name, rows }) =>
     rows.map(({ label, seats }) => {
@@ -42,6 +42,6 @@ export const zonesIn = ({ plan }: PlanImportPreview) =>
 
 export const kindsIn = ({ plan }: PlanImportPreview) => [...seatsIn(plan)].map(({ seat }) => seat.kind)
 
-/** What a question names. */
+/** The examples listed for a question. */
 export const examplesIn = ({ questions }: PlanImportPreview, id: PlanQuestionId) =>
   questions.find(one => one.id === id)?.examples

@@ -1,4 +1,4 @@
-/** A barcode scanner on a computer with some keyboard layout, as the keys that a page hears. */
+/** Simulates the key events that a page receives from a barcode scanner under a given keyboard layout. */
 
 const positions = [
   ...['Backquote', ...[...'1234567890'].map(digit => `Digit${digit}`), 'Minus', 'Equal'],
@@ -52,7 +52,7 @@ export const layoutNames = Object.keys(layouts) as KeyboardLayout[]
 export interface Scanner {
   /** The computer's layout. */
   computer?: KeyboardLayout
-  /** The layout that the scanner is set to. They are delivered with `us`. */
+  /** The layout that the scanner is set to. The factory default is `us`. */
   setTo?: KeyboardLayout
   /** Caps Lock is on. In German and French Windows it shifts the `digits` row as well. */
   capsLock?: 'letters' | 'digits'
@@ -75,7 +75,7 @@ const controls: Record<string, ScannerKey> = {
   ' ': { ...plain, key: ' ', code: 'Space' },
 }
 
-/** The keys for `text`, which includes what the scanner puts before and after a code: `]Q1T01-000001\r\n`. */
+/** The key events for `text`, which includes the scanner's prefix and suffix, as in `]Q1T01-000001\r\n`. */
 export function keysOf(
   text: string,
   { computer = 'us', setTo = 'us', capsLock }: Scanner = {},
@@ -86,7 +86,7 @@ export function keysOf(
     const shiftKey = !layouts[setTo][0].includes(character)
     const at = layouts[setTo][shiftKey ? 1 : 0].indexOf(character)
     const code = positions[at]
-    // A sign that neither row has is typed with AltGr.
+    // A character that is in neither list is typed with AltGr.
     if (!code) return { ...plain, key: character, code: 'Digit9', ctrlKey: true, altKey: true }
     const isLocked =
       capsLock &&

@@ -1,7 +1,7 @@
 import type { Seat, Section } from '../halls/venue'
 import { type BestGroup, bestGroups, type SeatedPart } from '../selling/best-available'
 
-/** `rows` rows of blocks of such sizes, with an aisle of two seat widths between blocks. */
+/** A hall of `rows` rows with blocks of the given sizes, separated by aisles two seats wide. */
 export function hall(
   rows: number,
   blocks: number[],

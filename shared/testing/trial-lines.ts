@@ -15,10 +15,13 @@ const venue: VenueTerms = {
   sections: { ...smallVenue.sections, S: rowsOf([...'ABCDEF']), C: rowsOf(['Z']) },
 }
 
-/** Nearly every small sheet is asked these. */
+/** Nearly every small sheet raises these questions. */
 const routine = /^(hall|on-sale|drafts|undated|no-seat|no-year|no-limit|unpaid|order-notes|unread-columns)$/
 
-/** The trial of a sheet for a small British house: its kind, its rows, its questions after `?`, and its rejections after `!`. */
+/**
+ * The import preview of a sheet for a small British venue: its kind, its rows, its questions after `?`, and its
+ * rejections after `!`.
+ */
 export function trialLines(sheet: string): string[] {
   const table = openTable(strToU8(sheet))
   const kind = kindOf(table)

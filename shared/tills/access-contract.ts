@@ -25,14 +25,14 @@ const knownAccess = z.looseObject({
   endpoints: z.array(z.string()),
   namespace: z.string(),
   username: z.string().optional(),
-  /** The venue's own computers are the cluster. They find each other, so the endpoints mean nothing to a person. */
+  /** The cluster runs on the venue's own computers. They discover each other, so the endpoints are of no use to the user. */
   isShared: z.literal(true).optional(),
 })
 
 const accessState = z.looseObject({
-  /** The cluster this terminal uses. Absent: the embedded cluster. */
+  /** The cluster that this terminal uses. Absent for the embedded cluster. */
   now: knownAccess.optional(),
-  /** The cluster for the next start, unless that start names another. Absent: the embedded cluster. */
+  /** The cluster for the next start, unless overridden at startup. Absent for the embedded cluster. */
   next: knownAccess.optional(),
   /** Where a saved password and key are stored: in the system's keyring, or in a file that only its owner can read. */
   secretsKeptBy: z.enum(['system', 'file']),
@@ -50,8 +50,8 @@ const about = z.strictObject({ access: wantedAccess.optional(), isEdit: z.boolea
 const saved = z.looseObject({ saved: z.boolean(), nodes: z.array(nodeTest) })
 
 /**
- * Which cluster this terminal uses, and how it connects. For admins; open to anyone at the terminal while nobody can
- * sign in, because the cluster keeps the terminal out or has no users yet.
+ * Which cluster this terminal uses, and how it connects. Restricted to admins, except when signing in is impossible
+ * because the cluster rejects the terminal or has no users yet. Anyone at the terminal can then use it.
  */
 export const accessContract = {
   state: reads('anyone').output(accessState),
@@ -59,14 +59,14 @@ export const accessContract = {
   test: reads('anyone')
     .input(about)
     .output(z.looseObject({ nodes: z.array(nodeTest) })),
-  /** Saves the settings for the next start, but only if they pass the test: a till that cannot start sells nothing. */
+  /** Saves the settings for the next start, but only if they pass the test, because a till that cannot start cannot sell. */
   save: writes('anyone').input(about).output(saved).errors(refusing('COMPUTERS_REFUSED')),
   /** Like `save`, with settings fetched from the till that made this invitation code. */
   join: writes('anyone')
     .input(z.strictObject({ code: z.string().max(200) }))
     .output(saved)
     .errors(refusing('INVITATION_UNUSABLE', 'COMPUTERS_REFUSED')),
-  /** The next start uses the cluster of this computer. */
+  /** Switches to this computer's own cluster at the next start. */
   forget: writes('anyone').output(z.looseObject({})).errors(refusing('COMPUTERS_REFUSED')),
   /**
    * Connects to the inviting computer at its new address, `host`. The till recognises it by its certificate authority.

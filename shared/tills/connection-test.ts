@@ -63,9 +63,9 @@ export const nodeTest = z.looseObject({
   version: z.string().optional(),
   /** Which cluster it belongs to. */
   clusterId: z.string().optional(),
-  /** Its version has known faults: good for a demo only. */
+  /** The node's version has known bugs and is only suitable for a demo. */
   belowFloor: z.boolean(),
-  /** The node has users, and its version lets them read more than they may. */
+  /** The node has users, and its version lets them read more than their permissions allow. */
   usersReadTooMuch: z.boolean().optional(),
   /** The node has users, which old etcd versions protect badly, and does not report its version. */
   isVersionHidden: z.boolean().optional(),

@@ -9,7 +9,7 @@ const invitation = {
 }
 const code = codeOf(invitation)
 
-it('is eight groups of five that say everything', () => {
+it('encodes the whole invitation in eight groups of five characters', () => {
   expect(code).toMatch(/^([0-9A-HJKMNP-TV-Z]{5}-){7}[0-9A-HJKMNP-TV-Z]{5}$/)
   expect(readCode(code)).toEqual({ invitation })
   const last = {
@@ -21,12 +21,12 @@ it('is eight groups of five that say everything', () => {
   expect(readCode(codeOf(last))).toEqual({ invitation: last })
 })
 
-it('is read however it was written down', () => {
+it('reads a code however it was written down', () => {
   const written = code.toLowerCase().replaceAll('-', ' ').replaceAll('0', 'o').replaceAll('1', 'l')
   expect(readCode(` ${written}\n`)).toEqual({ invitation })
 })
 
-it('names the group with a slip in it, whichever letter it is', () => {
+it('identifies the group that contains a typo, in any character', () => {
   for (const [at, letter] of [...code].entries()) {
     if (letter === '-') continue
     const other = letter === '7' ? '8' : '7'
@@ -36,7 +36,7 @@ it('names the group with a slip in it, whichever letter it is', () => {
   expect(readCode(code.replace(/.$/, '!'))).toEqual({ wrongGroup: 8 })
 })
 
-it('tells groups that changed places, and letters that are missing or too many', () => {
+it('detects swapped groups, and missing or extra characters', () => {
   const [first = '', second = '', ...others] = code.split('-')
   expect(readCode([second, first, ...others].join('-'))).toEqual({ wrongGroup: 1 })
   expect(readCode('')).toEqual({ missing: 40 })

@@ -3,9 +3,12 @@ export interface Invitation {
   /** An IPv4 address, such as `10.0.0.7`. */
   address: string
   port: number
-  /** Eight hexadecimal digits that are good for one till. */
+  /** Eight hexadecimal digits, valid for one till. */
   secret: string
-  /** The first twenty hexadecimal digits of the SHA-256 of the inviting till's authority: too many to forge. */
+  /**
+   * The first twenty hexadecimal digits of the SHA-256 of the inviting till's certificate authority, which is too many to
+   * forge.
+   */
   fingerprint: string
 }
 
@@ -19,7 +22,7 @@ const groupCount = 8
 const groupLength = 5
 const groupWeights = [1, 3, 5, 7]
 
-/** The invitation as text to read out or to type: eight groups of five. */
+/** The invitation as a code to read out or type, in eight groups of five characters. */
 export function codeOf({ address, port, secret, fingerprint }: Invitation): string {
   const figures = [...address.split('.').map(part => hex(Number(part), 2)), hex(port, 4), secret, fingerprint]
   const digits = BigInt(`0x${figures.join('')}`)
@@ -32,10 +35,10 @@ export function codeOf({ address, port, secret, fingerprint }: Invitation): stri
   return groups.join('-')
 }
 
-/** The decoded invitation; or how many characters are missing or extra; or which group (from 1) has a typo. */
+/** The decoded invitation, the number of missing or extra characters, or the group (counting from 1) that has a typo. */
 export type ParsedInvitationCode = { invitation: Invitation } | { missing: number } | { wrongGroup: number }
 
-/** Reads a code however it is spaced, in capitals or not, with O for 0 and I or L for 1. */
+/** Parses a code, ignoring spacing and case, and accepting O for 0 and I or L for 1. */
 export function readCode(typed: string): ParsedInvitationCode {
   const text = typed.toUpperCase().replaceAll(/[\s-]/g, '').replaceAll('O', '0').replaceAll(/[IL]/g, '1')
   const values = [...text].map(letter => alphabet.indexOf(letter))

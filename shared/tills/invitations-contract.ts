@@ -5,27 +5,30 @@ import { refusing } from '../contract/refusals'
 
 /** A till of this cluster. */
 const sellingTill = z.looseObject({
-  /** Absent until it starts for the first time. */
+  /** Absent until the till first starts. */
   terminalId: z.string().optional(),
   /** The till's name, if somebody gave it one. */
   name: z.string().optional(),
   computer: z.string(),
-  /** It has no screen, and sells inside this other till. */
+  /** For a headless till: the till that hosts it. */
   hostedBy: z.string().optional(),
   running: z.boolean(),
   /** The application's version, while the till runs. */
   version: z.string().optional(),
-  /** This is the till that answers the call. */
+  /** This is the till that is handling the call. */
   isOwn: z.boolean(),
-  /** Set if the till joined by an invitation, which `revoke` takes back. */
+  /** Set if the till joined by invitation. `revoke` withdraws its access. */
   invited: z
     .looseObject({
       id: z.string(),
       since: z.iso.datetime(),
-      /** The address at which the till last found this computer. `reachable`: this computer still has it. */
+      /**
+       * The address at which the till last reached this computer. `reachable` means that this computer still has that
+       * address.
+       */
       address: z.string(),
       reachable: z.boolean(),
-      /** When the till's certificate expires. `isRenewing`: the till gets a new one as soon as it runs. */
+      /** When the till's certificate expires. `isRenewing` means that the till gets a new one as soon as it is running. */
       until: z.iso.datetime(),
       isRenewing: z.boolean(),
     })
@@ -35,11 +38,14 @@ export type SellingTill = z.infer<typeof sellingTill>
 
 const invitationsState = z.looseObject({
   tills: z.array(sellingTill),
-  /** The venue's level, the highest that this release knows, and the running tills that know less than that. */
+  /**
+   * The venue's format version, the highest one that this release supports, and the running tills that only support older
+   * ones.
+   */
   level: z.looseObject({ house: z.number(), release: z.number(), olderTills: z.array(z.string()) }),
-  /** Where others could reach this computer; absent where it cannot invite. */
+  /** The addresses at which others could reach this computer. Absent if it cannot invite tills. */
   addresses: z.array(z.string()).optional(),
-  /** The command that starts another till on this computer; absent where it does not run the nodes. */
+  /** The command that starts another till on this computer. Absent if the computer does not run the nodes. */
   anotherTill: z.string().optional(),
   /** The open invitation. */
   invitation: z.looseObject({ code: z.string(), address: z.string(), until: z.iso.datetime() }).optional(),
@@ -50,11 +56,11 @@ export type InvitationsState = z.infer<typeof invitationsState>
 
 /** Tills on other computers that use this computer's cluster. */
 export const invitationsContract = {
-  /** The tills and the invitation, now and at each change. */
+  /** The current tills and invitation, followed by each change. */
   state: reads('admin').output(eventIterator(invitationsState)),
   /**
-   * Opens an invitation for one till, replacing any open one. With `keepsData`, its computer may become the copy or get a
-   * vote. The first such invitation takes some seconds, because this computer's nodes shrink to one.
+   * Opens an invitation for one till, replacing any open one. With `keepsData`, its computer may become the standby or a
+   * voting node. The first such invitation takes a few seconds, because this computer's nodes are reduced to one.
    */
   invite: writes('admin')
     .input(
@@ -66,12 +72,12 @@ export const invitationsContract = {
     .output(z.looseObject({}))
     .errors(refusing('ADDRESS_UNUSABLE', 'NOT_OWN_CLUSTER', 'CLUSTER_BUSY', 'COMPUTERS_REFUSED')),
   withdraw: writes('admin').input(z.strictObject({})).output(z.looseObject({})),
-  /** The till gets a new certificate while it sells, and the one it has is refused from then on. */
+  /** Issues the till a new certificate without interrupting sales. The old one is rejected from then on. */
   renew: writes('admin')
     .input(z.strictObject({ id: z.string().max(100) }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND')),
-  /** Cuts the till off at once and does not let it in again. */
+  /** Disconnects the till immediately and revokes its access. */
   revoke: writes('admin')
     .input(z.strictObject({ id: z.string().max(100) }))
     .output(z.looseObject({}))

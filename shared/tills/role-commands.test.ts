@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { roleCommands } from './role-commands'
 
-it('gives one user the right to one venue’s keys, whatever they are called', () => {
+it('grants one user access to one venue’s keys, whatever their names', () => {
   expect(roleCommands('ticketcd/', 'till').split('\n')).toEqual([
     'etcdctl role add box-office',
     'etcdctl role grant-permission box-office readwrite ticketcd/ --prefix=true',

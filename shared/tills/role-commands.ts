@@ -1,7 +1,7 @@
-/** Puts a text in single quotes for a shell, unless it is safe without them. */
+/** Wraps a string in single quotes for the shell, unless it is safe without them. */
 const quoted = (text: string) => (/^[\w./:@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`)
 
-/** The commands with which an etcd administrator grants a till exactly the rights that it needs. */
+/** The commands that an etcd administrator runs to grant a till exactly the permissions it needs. */
 export function roleCommands(namespace: string, username: string): string {
   const [prefix, user] = [quoted(namespace), quoted(username)]
   return [

@@ -5,8 +5,9 @@ import { reads } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 
 /**
- * Why the till could not look (`unreachable`, `no-release`), or did not install: baskets are open, a show begins within
- * three hours, another voter is away, the archive differs from its checksum, or it could not be unpacked and started.
+ * Why the till could not check for updates (`unreachable`, `no-release`) or did not install one: baskets are open, a show
+ * begins within three hours, another voting node is down, the archive does not match its checksum, or it could not be
+ * unpacked and started.
  */
 const updateProblem = z.enum([
   'unreachable',
@@ -23,7 +24,7 @@ const updatesState = z.looseObject({
   version: z.string(),
   source: z.string().optional(),
   lookedAt: z.string().optional(),
-  /** A till installs only over one of our packages, and only from a folder or an https address. */
+  /** A till can only install an update if it runs from one of our packages, and only from a folder or an https address. */
   newer: z.looseObject({ version: z.string(), canInstall: z.boolean() }).optional(),
   isInstalling: z.boolean().optional(),
   problem: updateProblem.optional(),
@@ -33,11 +34,11 @@ export type UpdatesState = z.infer<typeof updatesState>
 /** This till's updates. Nothing here changes the cluster, and `state` reports each outcome. */
 export const updatesContract = {
   state: reads('admin').output(eventIterator(updatesState)),
-  /** Remembers the source, a folder or a web address, and looks there now. `null`: the till stops looking. */
+  /** Saves the update source (a folder or web address) and checks it now. `null` stops checking for updates. */
   lookIn: reads('admin')
     .input(z.strictObject({ source: typedPath.nullable() }))
     .output(z.looseObject({}))
     .errors(refusing('BAD_PATH')),
-  /** Installs the newer version beside this one, and restarts the till. */
+  /** Installs the newer version alongside this one, and restarts the till. */
   install: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
 }

@@ -1,7 +1,7 @@
 import type { Order, Payment, PaymentMethod } from '../orders/order'
 import { keptLines } from '../orders/order-rules'
 
-/** What a try at an exercise lacks. */
+/** The ways in which an attempt at an exercise can fall short. */
 export const misses = [
   'notOne',
   'notFour',
@@ -25,7 +25,7 @@ export const misses = [
 ] as const
 export type Miss = (typeof misses)[number]
 
-/** Judges an order as it stands. Undefined: it is too early to say. */
+/** Assesses an order in its current state. Returns undefined if it is too early to tell. */
 type ExerciseRule = (order: Order) => 'right' | Miss | undefined
 
 const has = ({ payments }: Order, method: PaymentMethod, status: Payment['status'] = 'captured') =>
@@ -36,7 +36,7 @@ const ofSold =
   order =>
     order.status === 'sold' ? rule(order) : undefined
 
-/** The exercises that an order answers, in the order in which they are offered. */
+/** The exercises that are completed with an order, listed in the sequence in which they are offered. */
 const rules = {
   change: ofSold(order => {
     if (order.lines.length !== 1) return 'notOne'
@@ -63,7 +63,7 @@ const rules = {
   reservation({ status, customerName }) {
     if (status === 'reserved') return customerName ? 'notCollected' : 'noName'
     if (status !== 'sold') return undefined
-    // Only a reservation gives an order a name.
+    // An order only has a name if it began as a reservation.
     return customerName ? 'right' : 'notReserved'
   },
   exchange({ exchanges = [], refunds }) {
@@ -90,7 +90,7 @@ export const exercises = [...Object.keys(rules), 'shift'] as Exercise[]
 export const judge = (exercise: Exercise, order: Order): ReturnType<ExerciseRule> =>
   exercise === 'shift' ? undefined : rules[exercise](order)
 
-/** What the performances of a training have to sell. */
+/** What the performances in a training session have on sale. */
 export interface TrainingEventFeatures {
   hasTwoPrices: boolean
   hasWheelchairPlace: boolean

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Order } from '../orders/order'
 import { type Exercise, exercises, judge, misses } from './exercises'
 
-/** One trainee's exercises. `miss` is what the latest try lacks, were it meant for that exercise. */
+/** One trainee's exercises. `miss` is what the latest attempt got wrong, assuming it was meant for that exercise. */
 export const sheet = z.looseObject({
   tries: z.number(),
   rows: z.array(
@@ -16,7 +16,7 @@ export const emptySheet = (offered: readonly Exercise[]): TrainingSheet => ({
   rows: offered.map(exercise => ({ exercise, isDone: false })),
 })
 
-/** Ticks off what the order gets right. An order that earns a tick is no miss at the other exercises. */
+/** Ticks off the exercises that the order completes. An order that completes one does not count as a miss for the others. */
 export function afterOrder(before: TrainingSheet, order: Order): TrainingSheet {
   const right = before.rows.filter(row => !row.isDone && judge(row.exercise, order) === 'right')
   if (right.length > 0)

@@ -51,18 +51,18 @@ it.each<[Exercise, ReturnType<typeof judge>, object]>([
   ['card', 'notCard', { payments: [cash, card] }],
   ['undo', 'right', { status: 'void' }],
   ['undo', 'notUndone', { refunds: firstBack }],
-])('judges a try at “%s” as %s', (exercise, verdict, other) => {
+])('judges an attempt at “%s” as %s', (exercise, verdict, other) => {
   expect(judge(exercise, order(other))).toBe(verdict)
 })
 
-it('offers ten exercises even in a venue with one price and no wheelchair place', () => {
+it('offers ten exercises even in a venue with one price and no wheelchair spaces', () => {
   const offered = exercisesFor({ hasTwoPrices: false, hasWheelchairPlace: false })
   expect(offered).toHaveLength(10)
   expect(offered).not.toContain('family')
   expect(offered).not.toContain('wheelchair')
 })
 
-it('keeps a tick, and takes a right sale for no miss at another exercise', () => {
+it('keeps an exercise ticked, and does not count a correct sale as a miss for another exercise', () => {
   const right = afterOrder(emptySheet(['card', 'family']), order({ payments: [card] }))
   expect(right.rows).toEqual([
     { exercise: 'card', isDone: true },

@@ -9,7 +9,7 @@ import { presentPassword } from './session-contract'
 /** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
 export const approval = z.string().min(1).max(80)
 
-/** Somebody who has a PIN. Only a demo tells it. */
+/** A user who has a PIN. The PIN is only revealed in the demo. */
 const approver = z.looseObject({ username: z.string(), name: z.string(), demoPin: z.string().optional() })
 export type Approver = z.infer<typeof approver>
 
@@ -17,7 +17,7 @@ export type Approver = z.infer<typeof approver>
 export const approvalsContract = {
   /** The users who can give an approval. */
   approvers: reads('cashier').output(z.array(approver)),
-  /** The cashiers who can take a window over. */
+  /** The cashiers who can take over a window. */
   cashiers: reads('cashier').output(z.array(approver)),
   /**
    * Five wrong PINs in a row, at any tills, lock the PIN.
@@ -28,7 +28,7 @@ export const approvalsContract = {
     .input(z.strictObject({ username: nameId, pin, for: z.enum(stepNames), about: id }))
     .output(z.looseObject({ approval: z.string(), name: z.string() }))
     .errors(refusing('PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET', 'NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Where the venue allows it, a cashier who works alone goes on with a reason. A manager approves it afterwards. */
+  /** If the venue allows it, a cashier working alone can proceed by giving a reason. A manager approves the step afterwards. */
   goOnAlone: writes('cashier')
     .input(z.strictObject({ reason: z.string().trim().min(1).max(300), for: z.enum(stepsAlone), about: id }))
     .output(z.looseObject({ approval: z.string() }))

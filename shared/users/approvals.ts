@@ -4,9 +4,9 @@ import type { Order, TicketLine } from '../orders/order'
 import { returnedMinor } from '../orders/order-rules'
 
 /**
- * When a cashier needs a supervisor's approval for a step. `late`: after the time allowed for correcting a slip;
- * `comps`: when the step gives tickets away; `gives`: when it gives tickets away or returns money; `other-way`: when
- * money goes back by another method than it was due by.
+ * When a cashier needs a supervisor's approval for a step. `late`: after the time allowed for correcting a mistake.
+ * `comps`: when the step gives tickets away. `gives`: when it gives tickets away or refunds money. `other-way`: when a
+ * refund is paid by a different method from the one that was due.
  */
 type ApprovalRule = 'never' | 'always' | 'late' | 'comps' | 'gives' | 'other-way'
 
@@ -23,29 +23,29 @@ const approvalOf = {
   'invoice-issued': 'comps',
   deposit: 'never',
 
-  // Tickets of a basket at another price.
+  // Changing the price of tickets in a basket.
   'price-changed': 'always',
   comp: 'always',
   'price-restored': 'never',
 
-  // Money goes back, or a customer's seat goes to somebody else.
+  // Money is refunded, or a customer's seat goes to someone else.
   refund: 'always',
   void: 'late',
   exchange: 'gives',
   swap: 'always',
   'list-bypassed': 'always',
   'invoice-cancelled': 'always',
-  /** With a deposit on it. */
+  /** Needs approval if the reservation has a deposit. */
   'reservation-let-go': 'gives',
-  /** It adds comps, or a deposit becomes too large. */
+  /** Needs approval if the change adds comps or leaves the deposit above the total. */
   'reservation-changed': 'gives',
-  /** The sum and its method were approved when the money became due. */
+  /** The amount and method were approved when the refund became due. */
   'paid-back': 'other-way',
 
   // These affect the cash expected in the drawer: rebooking cash as card lowers it.
   'payment-corrected': 'late',
   'tendered-corrected': 'never',
-  /** Opened to give change for a note, with a reason that is written down. */
+  /** The drawer is opened to change a banknote, and the reason is recorded. */
   'drawer-opened': 'never',
 
   // A card device's outcome. A charge that bought nothing goes back to the same card.
@@ -70,7 +70,7 @@ const approvalOf = {
 export type StepName = keyof typeof approvalOf
 export const stepNames = Object.keys(approvalOf) as [StepName, ...StepName[]]
 
-/** The steps that a venue may let a cashier approve herself when she works alone. */
+/** The steps that a venue may let cashiers approve themselves when working alone. */
 export const stepsAlone = [
   'refund',
   'void',
@@ -79,14 +79,14 @@ export const stepsAlone = [
   'reservation-changed',
 ] as const satisfies StepName[]
 
-/** Stands for the supervisor's username where a cashier goes on alone. No user can have it. */
+/** The placeholder for the supervisor's username when a cashier proceeds alone. No user can have this name. */
 export const nobody = ' '
 
 /** The facts about a step that decide whether it needs an approval. */
 export interface ApprovalFacts {
   /** Free tickets of a kind that others pay for. */
   comps?: number
-  /** Money that goes back to the customer. */
+  /** The amount refunded to the customer. */
   backMinor?: number
   /** The step comes after its time limit. */
   isLate?: boolean
@@ -133,9 +133,9 @@ export function givenBetween(
 }
 
 /**
- * Whether a ticket at this price is a comp: it is free while other price types pay, and it is not one that everybody
- * eligible gets free, such as a carer's or a small child's.
- * @param freeToAll names of the price types that are free to everybody eligible, from the settings
+ * Whether a ticket at this price is a comp. A comp is free while other price types are not, and is not a price type that
+ * is free to everyone eligible, such as a carer's or a small child's.
+ * @param freeToAll names of the price types that are free to everyone eligible, from the settings
  */
 export function isComp(
   { priceType, prices }: { priceType: string } & Pick<TicketType, 'prices'>,

@@ -27,7 +27,7 @@ export const staffRecord = z.strictObject({
 })
 export type StaffRecord = z.infer<typeof staffRecord>
 
-/** The people who may sign in. No answer ever carries a hash. */
+/** The people who may sign in. Responses never include a hash. */
 export const usersContract = {
   list: reads('admin').output(z.array(userSummary)),
   create: writes('admin')

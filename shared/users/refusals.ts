@@ -2,17 +2,17 @@ import { z } from 'zod'
 import { none } from '../base/refusal-data'
 import { role } from './roles'
 
-/** `isOwn`: the owner wanted to take the till over, so no supervisor can stand in. */
+/** `isOwn` means that the PIN's owner was trying to take over the till, so another supervisor cannot step in. */
 const pinOwner = z.looseObject({ name: z.string(), isOwn: z.boolean().optional() })
 
-/** Who may do something. */
+/** Authentication and permission refusals. */
 export const accessRefusals = {
   NOT_SIGNED_IN: { status: 401, data: none },
   SIGN_IN_FAILED: { status: 401, data: none },
   SIGN_IN_PAUSED: { status: 429, data: z.looseObject({ retryAfterMs: z.number() }) },
   /** Returned only to a caller who gave the account's correct password. */
   ACCOUNT_DISABLED: { status: 403, data: none },
-  /** The password is that of a record that was merged into another customer. */
+  /** The password belongs to a record that was merged into another customer. */
   ACCOUNT_MERGED: { status: 403, data: none },
   /** The current password, which is asked for again before a change, is wrong. */
   PASSWORD_WRONG: { status: 403, data: none },
@@ -22,7 +22,7 @@ export const accessRefusals = {
   DEMONSTRATION_ONLY: { status: 403, data: none },
   DEMO_IS_SHARED: { status: 409, data: none },
   ALREADY_SET_UP: { status: 409, data: none },
-  /** `usedBy`: whose address it is, where that is known. */
+  /** `usedBy` is the owner of the address, if known. */
   EMAIL_TAKEN: {
     status: 409,
     data: z.looseObject({

@@ -11,6 +11,6 @@ it.each([
   ['manager', 'admin', true],
   ['admin', 'manager', false],
   ['audience', 'admin', false],
-] as const)('what needs %s may be called by %s: %s', (needs, has, may) => {
+] as const)('a procedure that needs %s may be called by %s: %s', (needs, has, may) => {
   expect(mayCall(needs, has)).toBe(may)
 })

@@ -24,19 +24,19 @@ export const sessionUser = z.looseObject({
   name: z.string(),
   role,
   language: z.string().optional(),
-  /** Whose events this customer may see as their promoter. */
+  /** The promoter whose events this customer may see. */
   presenter: z.string().optional(),
 })
 export type SessionUser = z.infer<typeof sessionUser>
 
-/** `token` lets the same page go on after its connection broke; it lives as long as this process or until sign-out. */
+/** `token` lets a page resume its session after losing its connection. It lasts until sign-out or until this process exits. */
 const session = z.looseObject({ token: z.string(), user: sessionUser })
 
-/** Why a session is over: its user was disabled or is gone, has another password, or signed out in another window. */
+/** Why a session ended: the user was disabled or deleted, their password changed, or they signed out in another window. */
 export const sessionEnd = z.enum(['disabled', 'password-changed', 'signed-out'])
 export type SessionEnd = z.infer<typeof sessionEnd>
 
-/** A session's state: its user's current record, or why it is over. */
+/** A session's state: the user's current record, or why the session ended. */
 export const status = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('open'), user: sessionUser }),
   z.looseObject({ is: z.literal('over'), why: sessionEnd }),
@@ -49,7 +49,7 @@ export const sessionContract = {
     .input(z.strictObject({ username: nameId, password: presentPassword }))
     .output(session)
     .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED')),
-  /** Another cashier takes the window over with her PIN. Higher roles need their password. */
+  /** Switches the window to another cashier, using their PIN. Higher roles need their password. */
   takeOver: writes('cashier')
     .input(z.strictObject({ username: nameId, pin }))
     .output(session)
@@ -67,13 +67,13 @@ export const sessionContract = {
     .input(z.strictObject({ operationId: id, present: presentPassword, password: newPassword }))
     .output(z.looseObject({}))
     .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'EDITED_MEANWHILE')),
-  /** The language of one's own screens, at every till. */
+  /** Sets the user's own display language on every till. */
   setLanguage: writes('signed-in')
     .input(z.strictObject({ language }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
 
-  /** The very first admin of an empty cluster. With `needsShifts` the venue takes no cash without a shift. */
+  /** Creates the first admin of an empty cluster. With `needsShifts`, cash can only be taken during a shift. */
   setUp: writes('anyone')
     .input(newUser.extend({ needsShifts: z.boolean().optional() }))
     .output(session)

@@ -1,7 +1,10 @@
 import { z } from 'zod'
 import { nothing, number, text } from '../base/action-fields'
 
-/** A record's subject is the event, and it names a wish by its turn: a username may be made from a name. */
+/**
+ * The subject of each record is the event. Entries are identified by their turn, because a username may be derived from a
+ * real name.
+ */
 const ofEntry = z.object({ turn: number })
 
 export const waitingActions = {

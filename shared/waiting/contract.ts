@@ -8,7 +8,7 @@ import { instant } from '../events/event'
 import { approval } from '../users/approvals-contract'
 import { callOutcome, offerMinutes, wished } from './entry'
 
-/** An offer is `to-call` until the mail server has taken its email, or a cashier has noted a call. */
+/** An offer is `to-call` until the mail server has accepted its email or a cashier has recorded a call. */
 const status = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
 export type WaitingStatus = z.infer<typeof status>
 
@@ -20,11 +20,12 @@ const waitingListRow = z.looseObject({
   email: z.string().optional(),
   isHere: z.boolean(),
   standing: status,
-  /** The reservation that was made for the wish. */
+  /** The reservation made for this entry. */
   orderId: z.string().optional(),
   /**
-   * When that reservation was released, and how it stood then. `coming`: the guest had accepted, was late, and somebody
-   * needed the places. `declined`: it was ended before its time. `gave-back`: the guest had bought, and has no ticket now.
+   * When that reservation was released, and its status at the time. `coming`: the customer had accepted but was late, and
+   * the places were needed. `declined`: the offer was ended early. `gave-back`: the customer had bought tickets but no
+   * longer has any.
    */
   lapse: z
     .looseObject({
@@ -32,13 +33,13 @@ const waitingListRow = z.looseObject({
       why: z.enum(['to-call', 'mailed', ...callOutcome.options, 'declined', 'gave-back']),
     })
     .optional(),
-  /** While that reservation is open. */
+  /** Set while that reservation is open. */
   offer: z
     .looseObject({
       until: instant.optional(),
       places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
       totalMinor: z.number(),
-      /** Whose overdue reservations were released for it. */
+      /** The customers whose overdue reservations were released for this offer. */
       takenFrom: z.array(z.string()).optional(),
     })
     .optional(),
@@ -48,10 +49,10 @@ export type WaitingListRow = z.infer<typeof waitingListRow>
 const bypass = z.looseObject({ terminalId: z.string(), until: instant })
 
 const waitingList = z.looseObject({
-  /** The first in line first. */
+  /** In queue order. */
   wishes: z.array(waitingListRow),
   doorsAt: instant,
-  /** How many free places are for wheelchairs and companions. */
+  /** How many of the available places are wheelchair spaces or companion seats. */
   accessibleLeft: z.number().optional(),
   offerMinutes: z.number(),
   ticketTypes: z.array(z.looseObject({ type: z.string(), name: z.string(), isSeated: z.boolean() })),
@@ -64,13 +65,13 @@ const listFigures = z.looseObject({
   eventId: z.string(),
   waiting: z.number(),
   places: z.number(),
-  /** From when only the people in the foyer get offers, and how many places they wait for. */
+  /** The time from which only people in the foyer get offers, and how many places they are waiting for. */
   foyer: z.looseObject({ from: instant, places: z.number() }).optional(),
   offered: z.number(),
   toCall: z.number(),
-  /** Parties in the foyer who have yet to hear of their offer. They are not among `toCall`. */
+  /** Parties in the foyer who have not yet been told about their offer. They are not included in `toCall`. */
   toCallOut: z.number().optional(),
-  /** Parties in the foyer whose offer ran out before anybody had called them. */
+  /** Parties in the foyer whose offer expired before they were called. */
   missedInFoyer: z.number().optional(),
   bypass: bypass.optional(),
 })
@@ -82,40 +83,43 @@ const done = z.looseObject({})
 const cannotEdit = refusing('WAITING_REFUSED', 'NOT_FOUND', 'EDITED_MEANWHILE', 'LIMIT_EXCEEDED')
 const cannotChangeOffer = { ...cannotEdit, ...refusing('APPROVAL_NEEDED', 'ORDER_IS', 'DISK_FAILED') }
 
-/** The people who wait for places of a performance. The tills make the offers by themselves. */
+/** Waiting lists for performances. The tills make offers automatically. */
 export const waitingContract = {
-  /** Every performance that has a list, live. */
+  /** Live figures for every performance that has a waiting list. */
   figures: reads('cashier').output(eventIterator(z.looseObject({ lists: z.array(listFigures) }))),
   list: reads('cashier').input(ofEvent).output(eventIterator(waitingList)).errors(refusing('NOT_FOUND')),
 
-  /** Puts a customer at the end of the list, also after an offer that is over. `phone` goes before the record's. */
+  /**
+   * Adds a customer to the end of the list, even if an earlier offer to them has ended. `phone` overrides the number on
+   * their record.
+   */
   enter: writes('cashier')
     .input(ofEntry.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
     .output(done)
     .errors(cannotEdit),
-  /** Changes a wish without an open offer. It keeps its turn. */
+  /** Changes an entry that has no open offer. It keeps its position in the queue. */
   amend: writes('cashier')
     .input(ofEntry.extend({ ...wished.shape, phone: phoneNumber.optional() }))
     .output(done)
     .errors(cannotEdit),
-  /** Notes who stands in the foyer. Somebody whose offer has lapsed gets their old turn back by coming. */
+  /** Records whether a customer is in the foyer. A customer whose offer has lapsed regains their old position by turning up. */
   setHere: writes('cashier')
     .input(ofEntry.extend({ isHere: z.boolean() }))
     .output(done)
     .errors({ ...cannotChangeOffer, ...refusing('IN_THE_PAST') }),
-  /** Notes a call about an open offer. For somebody who is coming, the reservation is extended. */
+  /** Records a call about an open offer. If the customer is coming, the reservation is extended. */
   noteCall: writes('cashier')
     .input(ofEntry.extend({ outcome: callOutcome }))
     .output(done)
     .errors({ ...cannotChangeOffer, ...refusing('IN_THE_PAST') }),
   /** Ends an open offer now, so that its places go to the next in line. */
   passOn: writes('cashier').input(ofEntry).output(done).errors(cannotChangeOffer),
-  /** Takes a wish without an open offer off the list. */
+  /** Removes an entry that has no open offer. */
   remove: writes('cashier').input(ofEntry).output(done).errors(cannotEdit),
 
   /**
-   * Lets this till sell past the list, for one sale or some minutes. No offers are made meanwhile. The approval is
-   * `about` the event. `takeFrom` names a customer whose open offer is taken back, and who keeps their turn.
+   * Lets this till bypass the list for one sale or a few minutes, during which no offers are made. The approval is
+   * `about` the event. `takeFrom` names a customer whose open offer is withdrawn. They keep their position in the queue.
    */
   bypass: writesStep('list-bypassed')
     .input(ofEvent.extend({ operationId: id, takeFrom: nameId.optional(), approval: approval.optional() }))
@@ -123,7 +127,7 @@ export const waitingContract = {
     .errors(cannotChangeOffer),
   endBypass: writes('cashier').input(ofEvent).output(done).errors(cannotEdit),
 
-  /** For the whole venue. Open offers keep their ends. */
+  /** Applies to the whole venue. Open offers keep their deadlines. */
   setOfferTime: writes('manager')
     .input(z.strictObject({ minutes: offerMinutes }))
     .output(done)

@@ -1,13 +1,13 @@
 import { z } from 'zod'
 
 const reason = z.enum([
-  /** The customer waits for this performance already, or has an open offer. */
+  /** The customer is already waiting for this performance, or has an open offer. */
   'listed',
   /** The customer has neither telephone nor email, and is not in the foyer. */
   'unreachable',
-  /** No ticket that is on sale could ever fit the wish. */
+  /** No ticket on sale could ever satisfy the request. */
   'no-ticket',
-  /** The wish or its offer is no longer as the screen showed it. */
+  /** The entry or its offer has changed since it was displayed. */
   'changed',
 ])
 export type WaitingReason = z.infer<typeof reason>

@@ -13,7 +13,7 @@ it.each([
   ['before the clocks change', '27T23:00', 120, '28T11:00'],
   ['on the eve of early doors', '29T22:00', 120, '30T10:00'],
   ['a minute before the doors', '30T09:59', 120, '30T10:04'],
-])('an offer made %s ends when the guest could have answered', (_, made, minutes, end) => {
+])('an offer made %s leaves the customer time to respond', (_, made, minutes, end) => {
   const nowMs = instantAt(`2027-03-${made}`, timeZone) ?? 0
   const until = offerEnd(event, { nowMs, minutes, timeZone })
   expect(localAt(Date.parse(until), timeZone)).toBe(`2027-03-${end}`)

@@ -3,21 +3,21 @@ import type { Event } from '../events/event'
 
 const minuteMs = 60_000
 export const usualOfferMinutes = 120
-/** How long somebody in the foyer has to come to the window. */
+/** How long a customer in the foyer has to reach the counter. */
 export const foyerMinutes = 5
-/** How long a till may sell past the list. */
+/** How long a till may bypass the list. */
 export const bypassMinutes = 5
 
 type EventStartTimes = Pick<Event, 'start' | 'doors'>
 
-/** Where an event does not say when its doors open, that is half an hour before its start. */
+/** Doors open half an hour before the start, unless the event specifies a time. */
 export const doorsMs = ({ start, doors }: EventStartTimes): number =>
   doors ? Date.parse(doors) : Date.parse(start) - 30 * minuteMs
 
-/** Between these times on the venue's clock, nobody is expected to answer an offer. */
+/** Customers are not expected to respond to an offer between these local times. */
 const night = { from: '21:00', until: '09:00' }
 
-/** An offer that would end at night starts again in the morning, for the usual time at most. */
+/** An offer that would expire overnight restarts in the morning, for no longer than the default duration. */
 function pastTheNight(endMs: number, minutes: number, timeZone: string): number {
   const [day, time = ''] = localAt(endMs, timeZone).split('T')
   const thatMorningMs = instantAt(`${day}T${night.until}`, timeZone) ?? endMs
@@ -25,25 +25,28 @@ function pastTheNight(endMs: number, minutes: number, timeZone: string): number 
   return Math.max(endMs, morningMs + Math.min(minutes, usualOfferMinutes) * minuteMs)
 }
 
-/** An offer ends by the doors, unless that leaves no time to answer it. */
+/** An offer expires by the time the doors open, unless that leaves no time to respond. */
 export function offerEnd(event: EventStartTimes, offer: { nowMs: number; minutes: number; timeZone: string }): string {
   const { nowMs, minutes, timeZone } = offer
   const endMs = Math.min(pastTheNight(nowMs + minutes * minuteMs, minutes, timeZone), doorsMs(event))
   return new Date(Math.max(endMs, nowMs + foyerMinutes * minuteMs)).toISOString()
 }
 
-/** An accepted offer is overdue a quarter of an hour before the start, so that the foyer can still have its places. */
+/**
+ * An accepted offer becomes overdue a quarter of an hour before the start, so that its places can still go to people in
+ * the foyer.
+ */
 export const acceptedEndMs = ({ start }: EventStartTimes): number => Date.parse(start) - 15 * minuteMs
 
-/** A guest who says late that she is coming still gets a few minutes. */
+/** A customer who confirms at the last minute still gets a few minutes. */
 export const comingEndMs = (event: EventStartTimes, nowMs: number): number =>
   Math.max(acceptedEndMs(event), nowMs + foyerMinutes * minuteMs)
 
-/** A guest who has accepted and is in the foyer can queue until the start. */
+/** A customer who has accepted and is in the foyer has until the start to queue. */
 export const arrivedEndMs = ({ start }: EventStartTimes, nowMs: number): number =>
   Math.max(Date.parse(start), nowMs + foyerMinutes * minuteMs)
 
-/** An acceptance that is taken back leaves the offer its own time, and a few minutes if that is over. */
+/** If an acceptance is undone, the offer reverts to its original deadline, or gets a few minutes if that has passed. */
 export const unansweredEndMs = (offeredUntil: string, nowMs: number): number =>
   Math.max(Date.parse(offeredUntil), nowMs + foyerMinutes * minuteMs)
 

@@ -66,7 +66,7 @@ export class CashBook {
     if (before === shift) return
     if (before) this.takeOut(before, before.day < today ? 'counting' : 'paused')
     this.takeOut(shift, 'paused')
-    const sequences = this.#ledger(terminalId)
+    const sequences = this.#sequencesOf(terminalId)
     sequences.shift = markOf(shift)
     shift.state = 'open'
     shift.stints.push({ terminalId, from: sequences.lastAudit + 1 })
@@ -77,7 +77,7 @@ export class CashBook {
     shift.state = state
     const stint = shift.stints.find(({ to }) => to === undefined)
     if (!stint) return
-    const sequences = this.#ledger(stint.terminalId)
+    const sequences = this.#sequencesOf(stint.terminalId)
     stint.to = sequences.lastAudit
     sequences.shift = undefined
   }
@@ -104,7 +104,7 @@ export class CashBook {
     return movement
   }
 
-  #ledger(terminalId: string): Sequences {
+  #sequencesOf(terminalId: string): Sequences {
     const sequences = this.allSequences.get(terminalId)
     if (!sequences) throw new Refusal('NOT_FOUND', { what: 'till', id: terminalId })
     return sequences

@@ -2,7 +2,7 @@ import type { CardDay } from '../../cards/card-terminal'
 import type { DocumentSection, DocumentTexts } from './model'
 import { fact, section, writerOf } from './writer'
 
-/** Each end of day of a card terminal: the till's own sum, and the terminal's total beside it. */
+/** Each card terminal's end of day, with the till's total next to the terminal's. */
 export const cardDaySections = (days: readonly CardDay[], words: DocumentTexts): DocumentSection[] =>
   days.flatMap(({ terminalId, deviceId, at, currency, tillMinor, totalMinor, count }, n) => {
     const { text, format, time, amount, total } = writerOf(words, currency)

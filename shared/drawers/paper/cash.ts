@@ -5,8 +5,8 @@ import type { DocumentLine, DocumentSection, DocumentTexts } from './model'
 import { fact, section, type DrawerDocumentWriter, writerOf } from './writer'
 
 /**
- * From the float to what the drawer should hold, and what was found in it.
- * @param rest what stays in the drawer of a closed shift
+ * The lines from the float to the expected cash, followed by the counted cash.
+ * @param rest the cash left in the drawer of a closed shift
  */
 export function cashSections(
   shift: Shift,
@@ -56,7 +56,7 @@ export function cashSections(
   return [...section(text.cash, lines), ...section(text.pieces, pieceLines(count, currency, writer))]
 }
 
-/** Whether cash moved the other way than its kind of movement takes it. A promoter's may do so by itself. */
+/** Whether cash moved in the opposite direction to its movement kind. Promoter movements can go either way. */
 function isReversal({ drawer }: Shift, { kind, amountMinor }: ShiftReportSection['movements'][number]): boolean {
   if (kind === 'promoter' || !(kind in movementWays)) return false
   const { from, to } = movementWays[kind as MadeKind]
@@ -64,7 +64,7 @@ function isReversal({ drawer }: Shift, { kind, amountMinor }: ShiftReportSection
   return comesIn !== amountMinor > 0
 }
 
-/** The notes and coins that were found, the largest first. */
+/** The counted notes and coins, largest first. */
 export const pieceLines = (
   { pieces = [] }: CountedCash,
   currency: string,
@@ -77,7 +77,7 @@ export const pieceLines = (
       tally(money(valueMinor), [{ count, amountMinor: count * valueMinor }]),
     )
 
-/** Every count of a shift, also those that were done again. */
+/** Every count of a shift, including those superseded by a recount. */
 export function countSections(
   { counts, spotCounts = [], currency }: Shift,
   words: DocumentTexts,
@@ -106,8 +106,8 @@ export function countSections(
 }
 
 /**
- * What is counted beside cash: paper vouchers and card machines.
- * @param redeemed how many vouchers the sales used, if that is known
+ * Counted items other than cash: paper vouchers and card machines.
+ * @param redeemed the number of vouchers redeemed in sales, if known
  */
 export function otherCountSections(
   count: (CountedCash & Pick<Count, 'cardsExpected' | 'cardsOfShift'>) | undefined,

@@ -4,7 +4,7 @@ import { movementSlip, provisionalSlip } from './slips'
 
 export type { DrawerDocument, DocumentLine, DocumentSection, DocumentSubject, DocumentTexts } from './model'
 
-/** The texts of a paper of the drawer. */
+/** Builds the text of a printed drawer document. */
 export function drawerPaper(subject: DocumentSubject, words: DocumentTexts): DrawerDocument {
   switch (subject.is) {
     case 'z':

@@ -3,31 +3,31 @@ import type { Interim, ProvisionalCount } from '../contract'
 import type { Movement } from '../movement'
 import type { Closing } from '../report'
 
-/** What a paper of the drawer is about. */
+/** The subject of a printed drawer document. */
 export type DocumentSubject =
   | { is: 'z'; closing: Closing }
   | { is: 'x'; interim: Interim }
-  /** `currency` is that of the card machines' totals. */
+  /** `currency` applies to the card machine totals. */
   | { is: 'provisional'; count: ProvisionalCount; currency: string }
   | { is: 'slip'; movement: Movement }
 
-/** The words of one language, and what the venue calls its people and things. */
+/** The text for one language, plus the venue's own names for staff, events and prices. */
 export interface DocumentTexts
   extends Pick<Catalogue, 'drawerPaperText' | 'paperNumbersText' | 'methodWords' | 'format'> {
   timeZone: string
   /** The names of the staff, by username. */
   people: Readonly<Record<string, string>>
-  /** The venue's word for the name of an event or a price. */
+  /** The venue's display name for an event or a price. */
   named(stored: string): string
 }
 
 export interface DocumentLine {
   label: string
-  /** How many things the amount is for. */
+  /** The number of items that the amount covers. */
   count?: string
-  /** It stands at the right edge: an amount, a number or a name. */
+  /** A right-aligned amount, number or name. */
   value?: string
-  /** `head` names the lines below it, `sum` adds up those above, `text` is a sentence, `code` a signature. */
+  /** `head` is a heading, `sum` totals the lines above, `text` is a sentence and `code` is a signature. */
   look?: 'head' | 'sum' | 'text' | 'code'
 }
 
@@ -36,14 +36,14 @@ export interface DocumentSection {
   lines: DocumentLine[]
 }
 
-/** The texts of an X or Z report, a provisional count or a slip. The roll, the PDF and the page all show these. */
+/** The text of an X or Z report, provisional count or slip. Shared by the receipt printer, the PDF and the page. */
 export interface DrawerDocument {
   title: string
   number: string
-  /** Sentences under the title that say what this paper is not. */
+  /** Disclaimers under the title. */
   remarks: string[]
   facts: DocumentLine[]
   sections: DocumentSection[]
-  /** What stands under each line for a signature. */
+  /** The label under each signature line. */
   signers: string[]
 }

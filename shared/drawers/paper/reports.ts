@@ -83,7 +83,7 @@ const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: DrawerD
   ...fact(text.opened, time(shift.openedAt)),
 ]
 
-/** Each currency has its own sections. A blind report leaves out every amount from which the cash would follow. */
+/** Each currency has its own sections. A blind report omits every amount from which the cash could be worked out. */
 function figureSections(
   { shift, report, labels, rest }: Pick<Closing, 'shift' | 'report' | 'labels'> & { rest?: CashTotals },
   words: DocumentTexts,
@@ -131,7 +131,7 @@ function recordLines({ openings, tills }: ShiftReport, writer: DrawerDocumentWri
   ]
 }
 
-/** Named and ordered as in the form that asks for them after a restore. */
+/** Uses the same labels and order as the form that asks for these numbers after a restore. */
 function numberLines(
   { house: venue, tills }: PrintedNumbers,
   { text, paperNumbersText }: DrawerDocumentWriter,

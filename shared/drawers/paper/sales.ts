@@ -4,7 +4,7 @@ import type { Closing, ShiftReportSection } from '../report'
 import type { DocumentLine, DocumentSection } from './model'
 import { section, type DrawerDocumentWriter } from './writer'
 
-/** Payments, refunds and corrections, each by method, and what is left of each method. */
+/** Payments, refunds and corrections by method, with the net amount for each method. */
 export function moneySections(
   { money }: ShiftReportSection,
   { text, methodWords, amount, tally, total }: DrawerDocumentWriter,
@@ -25,14 +25,14 @@ export function moneySections(
   return [...ways, ...section(text.nets, nets)]
 }
 
-/** What a reader looks for apart from the sums. */
+/** Items of note besides the totals, such as voids and invoices. */
 export const noticedSections = ({ voids, invoices }: ShiftReportSection, { text, tally }: DrawerDocumentWriter): DocumentSection[] =>
   section(text.noticed, [
     ...tally(text.voids, voids ? [voids] : []),
     ...tally(text.invoices, invoices ? [invoices] : []),
   ])
 
-/** What the money was for. It adds up to the payments less the refunds, of which gift cards and agencies move no money. */
+/** The breakdown of sales. It adds up to payments less refunds, including gift cards and agencies, which move no money. */
 export function salesSections(figures: ShiftReportSection, writer: DrawerDocumentWriter): DocumentSection[] {
   const { text, money, tally, total, ifAny } = writer
   const { tickets, goods, feesMinor, discountsMinor, heldMinor } = figures
@@ -70,7 +70,7 @@ export function salesSections(figures: ShiftReportSection, writer: DrawerDocumen
   ])
 }
 
-/** The venue owes the tax that its receipts show. Their roundings are named, so that the sum can be checked. */
+/** The venue owes the tax shown on its receipts. Rounding differences are listed so that the total can be checked. */
 export const taxSections = ({ taxes }: ShiftReportSection, { text, amount, money }: DrawerDocumentWriter): DocumentSection[] =>
   section(
     text.tax,
@@ -87,7 +87,7 @@ export const taxSections = ({ taxes }: ShiftReportSection, { text, amount, money
     }),
   )
 
-/** The day's own tickets against advance sales, and then each performance by price. */
+/** Same-day and advance ticket sales, followed by each performance broken down by price. */
 export function ticketSections(figures: ShiftReportSection, labels: Closing['labels'], writer: DrawerDocumentWriter): DocumentSection[] {
   const { text, format, tally } = writer
   const { tickets, reprints } = figures
@@ -133,7 +133,7 @@ function performanceLines(rows: TicketSalesRow[], label: Closing['labels'][strin
   const { text, named, tally, time } = writer
   const name: DocumentLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
   const start: DocumentLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
-  // A postponed performance has rows for the day and rows in advance.
+  // A postponed performance can have both same-day and advance rows.
   const prices = merged(rows, tallied, row => `${row.priceType} ${row.way} ${row.isFree} ${row.isOfSeason}`)
   const lines = [...sold(prices), ...back(prices)].flatMap(row => {
     const price = named(label?.prices[row.priceType] ?? row.priceType)
@@ -143,7 +143,7 @@ function performanceLines(rows: TicketSalesRow[], label: Closing['labels'][strin
   return [name, ...start, ...lines]
 }
 
-/** By how much the venue's debt on gift cards has grown. Paying with a card lowers it. */
+/** The change in the venue's gift card liability. Paying by gift card reduces it. */
 export function giftSections(figures: ShiftReportSection, { text, tally, total }: DrawerDocumentWriter): DocumentSection[] {
   const cards = giftCards(figures)
   const paid = figures.money

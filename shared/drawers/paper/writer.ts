@@ -6,7 +6,7 @@ import type { DocumentLine, DocumentSection, DocumentTexts } from './model'
 
 type CountAndAmount = { count: number; amountMinor: number }
 
-/** Makes the lines of a paper in one language and one currency. */
+/** Builds the lines of a printed document in one language and currency. */
 export function writerOf(words: DocumentTexts, currency: string) {
   const { drawerPaperText: text, format, timeZone, people } = words
   const money = (minor: number) => `${minor < 0 ? '−' : ''}${format.formatMoney(Math.abs(minor), currency)}`
@@ -17,9 +17,9 @@ export function writerOf(words: DocumentTexts, currency: string) {
     money,
     amount,
     total: (label: string, minor: number): DocumentLine => ({ ...amount(label, minor), look: 'sum' }),
-    /** No line for an amount of 0. */
+    /** Omits the line if the amount is 0. */
     ifAny: (label: string, minor: number): DocumentLine[] => (minor === 0 ? [] : [amount(label, minor)]),
-    /** One line for all these rows; none without rows. */
+    /** One line totalling these rows, omitted if there are none. */
     tally: (label: string, rows: readonly CountAndAmount[]): DocumentLine[] =>
       rows.length === 0 ? [] : [{ ...amount(label, amountOf(rows)), count: format.count(countOf(rows)) }],
     drawerOf: ({ drawer }: ShiftMark) => (drawer === safe ? text.drawerNamed(safe) : String(drawer)),
@@ -32,10 +32,10 @@ export type DrawerDocumentWriter = ReturnType<typeof writerOf>
 
 const countOf = (rows: readonly CountAndAmount[]) => sum(rows.map(({ count }) => count))
 
-/** No section without lines. */
+/** Omits the section if it has no lines. */
 export const section = (title: string, lines: DocumentLine[]): DocumentSection[] =>
   lines.length === 0 ? [] : [{ title, lines }]
 
-/** No line without a value. */
+/** Omits the line if it has no value. */
 export const fact = (label: string, value: string | undefined): DocumentLine[] =>
   value ? [{ label, value }] : []

@@ -61,7 +61,7 @@ const selectedRows = ({ rows }: PlanSection, { seats }: PlanSelection): PlanRow[
     .map(row => ({ ...row, seats: row.seats.filter(seat => seats.has(seat.seatId)) }))
     .filter(row => row.seats.length > 0)
 
-/** Adds rows to a section, which is added to the plan if it is new. Rows of the same label become one. */
+/** Adds rows to a section, adding the section to the plan if it is new. Rows with the same label are merged. */
 export function withRowsIn(plan: HallPlan, section: PlanSection, added: readonly PlanRow[]): HallPlan {
   const rows = [...section.rows]
   for (const row of added) {
@@ -75,7 +75,7 @@ export function withRowsIn(plan: HallPlan, section: PlanSection, added: readonly
   return { ...plan, sections: at < 0 ? [...plan.sections, filled] : plan.sections.with(at, filled) }
 }
 
-/** Puts the selected seats into another section, or into a new one of this name. They keep their ids and labels. */
+/** Moves the selected seats to another section, or to a new one with this name. They keep their ids and labels. */
 export function movedToSection(plan: HallPlan, selection: PlanSelection, to: PlanSection | string): HallPlan {
   const from = plan.sections.filter(section => section !== to)
   const rows = from.flatMap(section => selectedRows(section, selection))
@@ -89,8 +89,8 @@ export function movedToSection(plan: HallPlan, selection: PlanSelection, to: Pla
 }
 
 /**
- * Copies the selection. The copy of a whole section is a new section beside it, and so is a table's copy. Rows are copied
- * behind themselves, with the next free labels.
+ * Duplicates the selection. A whole section is copied to a new section beside it, and a table is also placed beside its
+ * original. Rows are copied behind the originals, with the next unused labels.
  */
 export function duplicated(plan: HallPlan, selection: PlanSelection): PlanEditResult {
   const nextId = newSeatIds()

@@ -14,7 +14,7 @@ import {
 } from './geometry'
 import { boxOf, pictureId, type PlanSelection, selectedSeats } from './selection'
 
-/** Sends each selected seat, and each corner of a selected shape, to a new point. */
+/** Maps each selected seat, and each corner of a selected shape, to a new point. */
 export function transformed(plan: HallPlan, selection: PlanSelection, to: (point: Point) => Point): HallPlan {
   const seats = selectedSeats(plan, selection).map(
     ({ seat }) => [seat.seatId, placedAt(seat, to(seat))] as const,
@@ -30,7 +30,7 @@ export function transformed(plan: HallPlan, selection: PlanSelection, to: (point
   }
 }
 
-/** Moves the selection, at most to the edge of the plan. */
+/** Moves the selection, stopping at the edge of the plan. */
 export function moved(plan: HallPlan, selection: PlanSelection, by: Point): HallPlan {
   if (plan.picture && selection.shapes.has(pictureId))
     return { ...plan, picture: placedAt(plan.picture, plus(plan.picture, by)) }
@@ -42,7 +42,7 @@ export function moved(plan: HallPlan, selection: PlanSelection, by: Point): Hall
   return transformed(plan, selection, point => plus(point, step))
 }
 
-/** Turns the selection clockwise around its centre of gravity, so that turning back restores it. */
+/** Rotates the selection clockwise around its centroid, so that rotating back restores it. */
 export function turned(plan: HallPlan, selection: PlanSelection, degrees: number): HallPlan {
   const seats = selectedSeats(plan, selection)
   const centre =
@@ -62,7 +62,7 @@ export function flipped(plan: HallPlan, selection: PlanSelection): HallPlan {
   return transformed(plan, selection, ({ x, y }) => ({ x: 2 * middle.x - x, y }))
 }
 
-/** No shape is made smaller than this, in seat widths. */
+/** The minimum size of a shape, in seat widths. */
 const smallest = 0.5
 
 /** Stretches the selected shapes or the picture from the top left corner. The picture keeps its proportions. */

@@ -8,7 +8,7 @@ function mapped<T>(all: T[], change: (one: T) => T): T[] {
   return changed.every((one, n) => one === all[n]) ? all : changed
 }
 
-/** Changes sections. An unchanged section stays the same object, and so does an unchanged plan. */
+/** Maps the sections. Unchanged sections keep their object identity, as does an unchanged plan. */
 export function withSections(plan: HallPlan, change: (section: PlanSection) => PlanSection): HallPlan {
   const sections = mapped(plan.sections, section => {
     const changed = change(section)
@@ -19,7 +19,7 @@ export function withSections(plan: HallPlan, change: (section: PlanSection) => P
     : { ...plan, sections: sections.filter(({ rows }) => rows.length > 0) }
 }
 
-/** Changes rows. Rows and sections that are left without seats vanish. */
+/** Maps the rows, removing any rows and sections left without seats. */
 export const withRows = (plan: HallPlan, change: (row: PlanRow, section: PlanSection) => PlanRow): HallPlan =>
   withSections(plan, section => {
     const rows = mapped(section.rows, row => change(row, section))
@@ -37,7 +37,7 @@ export const withSeats = (
     return changed === row.seats ? row : { ...row, seats: changed }
   })
 
-/** Gives seats new positions, and keeps each row's seats listed in the order in which they stand. */
+/** Moves seats, and keeps each row's seats listed in their physical order. */
 export const withMovedSeats = (plan: HallPlan, moved: ReadonlyMap<string, PlanSeat>): HallPlan =>
   withRows(plan, row => {
     const staying = row.seats.filter(seat => !moved.has(seat.seatId))
@@ -46,7 +46,7 @@ export const withMovedSeats = (plan: HallPlan, moved: ReadonlyMap<string, PlanSe
     return { ...row, seats: staying.length === 0 ? moving : moving.reduce(inserted, staying) }
   })
 
-/** Inserts a seat where it makes the way along the row the shortest. */
+/** Inserts a seat at the position that gives the shortest path along the row. */
 export function inserted(seats: readonly PlanSeat[], seat: PlanSeat): PlanSeat[] {
   const detourAt = (place: number) => {
     const [before, after] = [seats[place - 1], seats[place]]
@@ -67,7 +67,7 @@ export function patched<T extends object>(thing: T, fields: { [Key in keyof T]?:
   ) as T
 }
 
-/** Drops empty rows, and every link to a seat that is not in the section or is no wheelchair place any more. */
+/** Removes empty rows, and links to seats that are not in the section or are no longer wheelchair spaces. */
 export function tidied(section: PlanSection): PlanSection {
   const rows = section.rows.filter(row => row.seats.length > 0)
   if (!rows.some(row => row.seats.some(seat => seat.companionOf || seat.insteadOf)))

@@ -66,7 +66,7 @@ describe('every edit', () => {
     rename: of => withArea(of, 's1', { name: 'Pit', level: 'Ground' }),
   }
   it.each(Object.entries(edits))(
-    '%s keeps ids and other sections, and gives a plan that can be published',
+    '%s keeps ids and other sections, and produces a publishable plan',
     (_, edit) => {
       const edited = edit(plan, first)
       expect(edited.sections[0]).not.toEqual(plan.sections[0])
@@ -89,9 +89,9 @@ describe('selecting', () => {
     ['9', 0],
     ['1 9', 0],
     [' , -', 0],
-  ])('finds by “%s” %i seats', (typed, count) => expect(at(typed).seats.size).toBe(count))
+  ])('finds “%s” (%i seats)', (typed, count) => expect(at(typed).seats.size).toBe(count))
 
-  it('stays in the section that was named last, reads A1 as row and seat, and finds shapes', () => {
+  it('stays in the last named section, reads A1 as row and seat, and finds shapes', () => {
     expect([...at('Section 2 3 1, 1 1').seats]).toEqual(['s2-3-1', 's2-1-1'])
     expect([...at('B 1, 3, C 2', lettered(plan, first, 'A', {})).seats]).toEqual([
       's1-2-1',
@@ -102,12 +102,12 @@ describe('selecting', () => {
     expect([...at('stage').shapes]).toEqual(['stage'])
   })
 
-  it('takes the seats in a rectangle, and only the shapes that lie in it whole', () => {
+  it('selects the seats in a rectangle, and only the shapes entirely inside it', () => {
     const { seats, shapes } = within(plan, { left: 0, top: -3, right: 2.5, bottom: 2 })
     expect([[...seats], [...shapes]]).toEqual([['s1-1-1', 's1-1-2'], []])
   })
 
-  it('takes the block between two seats, also in curved rows', () => {
+  it('selects the block between two seats, even in curved rows', () => {
     const bent = curved(plan, first, 90)
     expect(between(seat(bent, '1 1'), seat(bent, '3 8')).seats.size).toBe(24)
     expect([...between(seat(plan, '2 3'), seat(plan, '1 2')).seats]).toEqual([
@@ -120,7 +120,7 @@ describe('selecting', () => {
 })
 
 describe('arranging', () => {
-  it('lists a seat that was moved along its row where it now stands', () => {
+  it('reorders a row when a seat is moved along it', () => {
     expect(labels(moved(plan, at('1 1'), { x: 8, y: 0 }))).toBe('2 3 4 5 6 7 8 1')
     expect(labels(flipped(plan, at('1 2-4')))).toBe('1 4 3 2 5 6 7 8')
   })
@@ -129,7 +129,7 @@ describe('arranging', () => {
     expect(boxOf(moved(plan, first, { x: 1e9, y: 0 }), first)).toMatchObject({ left: 9_993, right: 10_000 })
   })
 
-  it('measures what was set, and straightens a curve again', () => {
+  it('measures the values that were set, and straightens a curve again', () => {
     const shaped = curved(withRowStep(withSeatStep(turned(plan, first, 20), first, 1.2), first, 2), first, 60)
     const { curve, seatStep, rowStep } = shapeOf(shaped, first)
     expect(Math.abs((curve ?? 0) - 60)).toBeLessThan(2)
@@ -137,11 +137,11 @@ describe('arranging', () => {
     expect(shapeOf(curved(shaped, first, 0), first).curve).toBeCloseTo(0, 0)
   })
 
-  it('never spaces seats so far that they are no neighbours', () => {
+  it('never spaces seats so far apart that they stop being neighbours', () => {
     expect(shapeOf(withSeatStep(plan, first, 9), first).seatStep).toBeCloseTo(1.45)
   })
 
-  it('sizes a shape from its top left corner, and never to nothing', () => {
+  it('resizes a shape from its top left corner, and never to zero', () => {
     const stage = at('stage')
     expect(boxOf(resized(plan, stage, { width: 20, height: -3 }), stage)).toEqual({
       left: 1,
@@ -153,12 +153,12 @@ describe('arranging', () => {
 })
 
 describe('labels', () => {
-  it('counts from the left of the plan, however the row is listed', () => {
+  it('numbers from the left of the plan, however the row is listed', () => {
     const mirrored = numbered(flipped(plan, first), first, { scheme: 'consecutive' })
     expect(seat(mirrored, '1 1').seat.x).toBe(1)
   })
 
-  it('takes the blocks for odd, even and hundreds from the aisles', () => {
+  it('uses the aisles to determine the blocks for odd, even and hundreds numbering', () => {
     const one = withAisleAfter(plan, '1 3')
     expect(labels(numbered(one, first, { scheme: 'odd-left' }), 2)).toBe('5 3 1 2 4 6 8 10')
     expect(labels(numbered(withAisleAfter(one, '1 6'), first, { scheme: 'hundreds' }))).toBe(
@@ -173,10 +173,10 @@ describe('labels', () => {
   })
 })
 
-describe('wheelchair places', () => {
+describe('wheelchair spaces', () => {
   const pairs = paired(plan, at('1 1-2, 1 7-8'))
 
-  it('gives each place its own companion, and swaps a pair that is paired again', () => {
+  it('gives each space its own companion seat, and swaps the roles when a pair is paired again', () => {
     expect([seat(pairs, '1 2').seat.companionOf, seat(pairs, '1 8').seat.companionOf]).toEqual([
       's1-1-1',
       's1-1-7',
@@ -186,7 +186,7 @@ describe('wheelchair places', () => {
     expect(seat(paired(swapped, at('1 1-2')), '1 1').seat.kind).toBe('wheelchair')
   })
 
-  it('makes a companion seat ordinary when its place is removed, made ordinary or put into another section', () => {
+  it('makes a companion seat ordinary when its space is removed, made ordinary or moved to another section', () => {
     const place = at('1 1')
     for (const edited of [
       removed(pairs, place),
@@ -196,7 +196,7 @@ describe('wheelchair places', () => {
       expect(seat(edited, 'Section 1 1 2').seat).toEqual(seat(plan, '1 2').seat)
   })
 
-  it('stands a place instead of seats, adds nobody, and forgets seats that are removed', () => {
+  it('replaces seats with a space without adding capacity, and drops links to removed seats', () => {
     const instead = withPlaceInstead(plan, at('1 1-2'), label => `W${label}`)
     const done = paired(instead.plan, instead.selection)
     expect([labels(done), placesOf(done), kinds(done)]).toEqual(['1 W1 2 3 4 5 6 7 8', placesOf(plan), []])
@@ -204,7 +204,7 @@ describe('wheelchair places', () => {
     expect(seat(removed(done, at('1 1-2')), '1 W1').seat).not.toHaveProperty('insteadOf')
   })
 
-  it('replaces only up to four seats that stand side by side and are not replaced yet', () => {
+  it('replaces at most four adjacent seats that are not already replaced', () => {
     const once = withPlaceInstead(withAisleAfter(plan, '1 6'), at('1 1'), () => 'W').plan
     for (const typed of ['1 1', '2 1-5', '2 1, 2 3', '2-3 1', '2 6-7'])
       expect(withPlaceInstead(once, at(typed), () => 'X').plan).toBe(once)
@@ -212,7 +212,7 @@ describe('wheelchair places', () => {
 })
 
 describe('drawing', () => {
-  it('begins a section, and goes on with its next row letters', () => {
+  it('starts a section, and continues with its next row letters', () => {
     const begun = withSeating(
       zoned,
       blockAt({ x: 0, y: 0 }, { rows: 8, seats: 400, curve: 30 }),
@@ -243,12 +243,12 @@ describe('drawing', () => {
     expect(done.sections[0]?.rows[0]?.seats[0]).toMatchObject({ label: '17', y: 1.25, zone: 'a' })
   })
 
-  it('shifts new rows onto the axis of the stage, and a whole row behind the last one', () => {
+  it('aligns new rows with the axis of the stage, a full row behind the last one', () => {
     const { rows } = inLineWithRows(plan, blockAt({ x: 4.9, y: 5.4 }, { rows: 1, seats: 1, curve: 0 }))
     expect(rows).toEqual([[{ x: expect.closeTo(4.5), y: expect.closeTo(5.05) }]])
   })
 
-  it('opens every row that an aisle crosses, once', () => {
+  it('opens one gap in every row that an aisle crosses', () => {
     const opened = withAisleAfter(plan, '2 4')
     for (const row of ['1', '2', '3'])
       expect(distance(seat(opened, `${row} 4`).seat, seat(opened, `${row} 5`).seat)).toBeGreaterThan(1.5)
@@ -257,13 +257,13 @@ describe('drawing', () => {
 })
 
 describe('sections and zones', () => {
-  it('splits seats off with their ids, and joins them again in order', () => {
+  it('splits seats off with their ids, and merges them back in order', () => {
     const split = movedToSection(plan, at('1-3 3-5'), 'Section 2')
     expect(split.sections.map(({ name }) => name)).toEqual(['Section 1', 'Section 2', 'Section 3'])
     expect(movedToSection(split, at('Section 3', split), split.sections[0] ?? '')).toEqual(plan)
   })
 
-  it('copies everything with new ids, names and pairs of its own', () => {
+  it('copies everything with new ids, names and pairs', () => {
     const points: [number, number][] = [[0, 9]]
     const full = withStandingArea(paired(plan, at('1 1-2')), { name: 'Bar', capacity: 80, points }).plan
     const twice = duplicated(full, everything(full)).plan
@@ -271,12 +271,12 @@ describe('sections and zones', () => {
     expect(seat(twice, 'Section 3 1 2').seat.companionOf).toBe(seat(twice, 'Section 3 1 1').seat.seatId)
   })
 
-  it('copies a row behind itself, and drops a section with its last seat', () => {
+  it('places a row’s copy behind it, and removes a section along with its last seat', () => {
     expect(seat(duplicated(plan, at('3')).plan, '4 1').seat).toMatchObject({ x: 1, y: 5.05 })
     expect(removed(plan, first).sections).toEqual([plan.sections[1]])
   })
 
-  it('leaves the seats of a removed zone without one', () => {
+  it('leaves seats without a zone when theirs is removed', () => {
     expect(problemsOf(withoutZone(plan, 'a'))).toMatchObject([{ kind: 'no-zone', count: 48 }])
   })
 })

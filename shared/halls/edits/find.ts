@@ -3,8 +3,8 @@ import type { HallPlan, PlanRow, PlanSection } from '../plan'
 import { nothing, type PlanSelection, selectionOf, shapesOf, united, wholeRows, wholeSections } from './selection'
 
 /**
- * Finds what a manager types: `F`, `A-E`, `F 12`, `F12`, `F 1-4`, a section's name alone or before any of these, or the
- * name of a shape. Commas separate several. Without a name, rows are looked for in the first section that has them.
+ * Resolves a search: `F`, `A-E`, `F 12`, `F12`, `F 1-4`, a section name alone or before any of these, or a shape name.
+ * Separate multiple terms with commas. Without a section name, uses the first section that has the rows.
  */
 export function find(plan: HallPlan, typed: string): PlanSelection {
   let sections = plan.sections
@@ -21,7 +21,7 @@ export function find(plan: HallPlan, typed: string): PlanSelection {
     const isSeat = /^[\d-]+$/.test(words.join(' ')) && /\D$/.test(rowWords.join(''))
     const own = findIn(plan, sections, isSeat ? [...rowWords, ...words] : words)
     if (!isSeat) rowWords = words.slice(0, -1)
-    // In `Balcony A, C`, row C is the balcony's too.
+    // In `Balcony A, C`, row C is in the balcony too.
     if (own?.section) sections = [own.section, ...plan.sections]
     found = united(found, own?.selection ?? nothing)
   }
@@ -63,7 +63,7 @@ function placesIn(plan: HallPlan, section: PlanSection, words: readonly string[]
   return selectionOf(range(section.rows, rowText).flatMap(row => seatsNamed(row, seatText)))
 }
 
-/** Numbers are compared as numbers: `1-4` means those four seats, wherever they stand in the row. */
+/** Labels are compared numerically: `1-4` means those four seats, wherever they are in the row. */
 function seatsNamed({ seats }: PlanRow, text: string) {
   const [, from, to] = /^(\d+)-(\d+)$/.exec(text)?.map(Number) ?? []
   if (from === undefined || to === undefined) return range(seats, text)
@@ -72,7 +72,7 @@ function seatsNamed({ seats }: PlanRow, text: string) {
   )
 }
 
-/** The thing with this label, or for `A-E` the things from the one to the other. */
+/** The item with this label, or all items in a range such as `A-E`. */
 function range<T extends { label: string }>(all: readonly T[], text: string): T[] {
   const placeOf = (label = '') => all.findIndex(one => one.label.toLowerCase() === label.toLowerCase())
   const [from, to] = placeOf(text) >= 0 ? [text, text] : text.split('-')

@@ -17,7 +17,7 @@ export const origin: Point = { x: 0, y: 0 }
 
 export const pointsOf = (corners: Corners): Point[] => corners.map(([x, y]) => ({ x, y }))
 
-/** The smallest box around `points`; without points, the origin. */
+/** The bounding box of `points`, or the origin if there are none. */
 export function boxAround(points: readonly Point[]): BoundingBox {
   const [first = origin] = points
   const box = { left: first.x, top: first.y, right: first.x, bottom: first.y }
@@ -48,7 +48,7 @@ export const cornersOf = ({ left, top, right, bottom }: BoundingBox): [number, n
   [left, bottom],
 ]
 
-/** Whether a row that is listed from `first` to `last` runs leftwards, or upwards where it is nearly vertical. */
+/** Whether a row listed from `first` to `last` runs leftwards, or upwards if it is nearly vertical. */
 export function runsBackwards(first: Point, last: Point): boolean {
   const [across, down] = [last.x - first.x, last.y - first.y]
   return Math.abs(across) > Math.abs(down) / 100 ? across < 0 : down < 0
@@ -61,7 +61,7 @@ export const plus = (a: Point, b: Point, times = 1): Point => ({ x: a.x + b.x * 
 export const minus = (a: Point, b: Point): Point => plus(a, b, -1)
 export const dot = (a: Point, b: Point): number => a.x * b.x + a.y * b.y
 
-/** The step of length 1 from `a` towards `b`; to the right if they are one point. */
+/** The unit vector from `a` towards `b`. Points right if they coincide. */
 export function heading(a: Point, b: Point): Point {
   const length = distance(a, b)
   return length === 0 ? { x: 1, y: 0 } : plus(origin, minus(b, a), 1 / length)

@@ -5,7 +5,7 @@ import { patched, withRows, withSections } from './change'
 import { origin, runsBackwards } from './geometry'
 import type { PlanSelection } from './selection'
 
-/** Numbers the selected seats, each row by itself. A wheelchair place that replaces seats keeps its label. */
+/** Numbers the selected seats, each row separately. A wheelchair space that replaces seats keeps its label. */
 export function numbered(plan: HallPlan, selection: PlanSelection, numbering: Numbering): HallPlan {
   return withRows(plan, row => {
     const listed = row.seats.filter(seat => selection.seats.has(seat.seatId) && !seat.insteadOf)
@@ -25,7 +25,7 @@ function blockSizes(seats: readonly PlanSeat[]): number[] {
   return starts.map((start, n) => (starts[n + 1] ?? seats.length) - start)
 }
 
-/** Labels the rows that have selected seats from `first` on, each section by itself. */
+/** Labels the rows that have selected seats, starting from `first` in each section. */
 export function lettered(
   plan: HallPlan,
   selection: PlanSelection,
@@ -36,14 +36,14 @@ export function lettered(
     const rows = section.rows.filter(row => row.seats.some(seat => selection.seats.has(seat.seatId)))
     if (rows.length === 0) return section
     if (isFromBack) rows.reverse()
-    // A single row takes what was typed, even a letter that is left out elsewhere.
+    // A single row gets exactly the label typed, even a letter that is normally skipped.
     const labels = rowLabels(first, rows.length, rows.length > 1 ? lettering : {})
     const labelOf = (row: PlanRow) => labels[rows.indexOf(row)]?.slice(-labelLength) ?? row.label
     return { ...section, rows: section.rows.map(row => patched(row, { label: labelOf(row) })) }
   })
 }
 
-/** Labels for `count` more rows of a section. They follow its last row or table, and none is in use. */
+/** Unused labels for `count` more rows in a section, continuing from its last row or table. */
 export function nextRowLabels(
   section: Pick<PlanSection, 'rows'> | undefined,
   count: number,
@@ -58,7 +58,7 @@ export function nextRowLabels(
     .slice(0, count)
 }
 
-/** A label for a new seat beside `neighbour`: it continues the count of the seats there, if that number is free. */
+/** A label for a new seat beside `neighbour`. Continues the numbering there if that number is unused. */
 export function nextSeatLabel({ seats }: PlanRow, neighbour: PlanSeat): string {
   const at = seats.indexOf(neighbour)
   const before = at === 0 ? seats[1] : seats[at - 1]

@@ -4,7 +4,7 @@ import { seatsIn } from '../plan'
 import { paired, withPlaceInstead } from './marks'
 import { everything, seatsWhere } from './selection'
 
-it('pairs a wheelchair place with the seat beside it, never with a seat that it replaces', () => {
+it('pairs a wheelchair space with the seat beside it, never with a seat that it replaces', () => {
   const row = gridPlan({ rows: 1, seats: 3 })
   const firstTwo = seatsWhere(row, seat => seat.label !== '3')
   const { plan } = withPlaceInstead(row, firstTwo, () => 'W')

@@ -22,16 +22,16 @@ export const withRestrictedView = (plan: HallPlan, selection: PlanSelection, vie
     patched(seat, { ...plain, kind: 'restricted-view', viewNote: viewNote || undefined }),
   )
 
-/** A companion sits at most this far from the wheelchair place, in seat widths. */
+/** The maximum distance between a wheelchair space and its companion seat, in seat widths. */
 const companionReach = 3
 
 /**
- * Makes pairs of a wheelchair place and its companion seat out of the selected seats that stand near each other. A seat
- * that is left over becomes a wheelchair place. Pairs that are selected again swap their roles.
+ * Pairs nearby selected seats as a wheelchair space and its companion seat. A leftover seat becomes a wheelchair space.
+ * Selecting an existing pair swaps the roles.
  */
 export function paired(plan: HallPlan, selection: PlanSelection): HallPlan {
   const selected = selectedSeats(plan, selection)
-  // A seat under a wheelchair place is never sold together with it, so it cannot be its companion.
+  // A seat that a wheelchair space replaces is never sold together with it, so it cannot be the companion seat.
   const replaced = new Set(selected.flatMap(({ seat }) => seat.insteadOf ?? []))
   const seats = selected.filter(({ seat }) => !replaced.has(seat.seatId))
   const changed = new Map<string, PlanSeat>()
@@ -53,14 +53,14 @@ export function paired(plan: HallPlan, selection: PlanSelection): HallPlan {
   return withSeats(plan, selection, seat => changed.get(seat.seatId) ?? seat)
 }
 
-/** Whether `seat` rather than `other` becomes the wheelchair place. */
+/** Whether `seat` rather than `other` becomes the wheelchair space. */
 function isPlaceOfPair(seat: PlanSeat, other: PlanSeat): boolean {
   if (seat.insteadOf || other.insteadOf) return !other.insteadOf
   if (seat.companionOf === other.seatId) return true
   return seat.kind === 'wheelchair' && other.companionOf !== seat.seatId
 }
 
-/** Whether a wheelchair place can stand instead of these seats: one to four ordinary seats, side by side in a row. */
+/** Whether a wheelchair space can replace these seats: one to four adjacent ordinary seats in a row. */
 export function canBeReplaced(seats: readonly FoundSeat[]): boolean {
   const [first] = seats
   if (!first || seats.length > 4) return false
@@ -77,9 +77,9 @@ export function canBeReplaced(seats: readonly FoundSeat[]): boolean {
 }
 
 /**
- * Adds a wheelchair place that stands where the selected seats are taken out. The ordinary seat beside them is left as
- * it is, and is selected with the new place, so that the two can be made a pair.
- * @param labelOf gives the place's label from that of the first seat
+ * Adds a wheelchair space that replaces the selected seats. The ordinary seat beside them is unchanged, but is selected
+ * along with the new space so that the two can be paired.
+ * @param labelOf derives the space's label from the first seat's
  */
 export function withPlaceInstead(
   plan: HallPlan,

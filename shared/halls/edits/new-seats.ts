@@ -31,16 +31,16 @@ import { nextRowLabels, nextSeatLabel } from './labels'
 import { withNewFixture } from './new-shapes'
 import { type PlanEditResult, selectionOf, united } from './selection'
 
-/** Where new seats stand, before they have ids and labels. Each list is a row. */
+/** The positions of new seats, before they have ids and labels. Each list is a row. */
 export interface NewSeatLayout {
   rows: Point[][]
-  /** The corners of the table that the one row stands around. */
+  /** The corners of the table, if the single row surrounds one. */
   table?: Point[]
 }
 
 const series = (count: number) => Array.from({ length: count }, (_, n) => n)
 
-/** Rows around `middle`. @param curve the angle that the front row spans, in degrees */
+/** Rows centred on `middle`. @param curve the angle that the front row spans, in degrees */
 export function blockAt(
   middle: Point,
   { rows, seats, curve }: { rows: number; seats: number; curve: number },
@@ -56,7 +56,7 @@ export function blockAt(
   return { rows: series(rows).map(row => series(seats).map(seat => seatAt(row, seat))) }
 }
 
-/** From a table's edge to the middle of its seats. */
+/** The distance from a table's edge to the centre of its seats. */
 const legRoom = 0.6
 
 /** A round table, or a long one with seats on two sides. Seats are listed clockwise. */
@@ -103,7 +103,7 @@ export interface SeatingOptions extends Lettering {
   numbering: Numbering
 }
 
-/** Adds rows or a table. Their labels follow those that the section has. */
+/** Adds rows or a table. Their labels continue from the section's existing ones. */
 export function withSeating(plan: HallPlan, { rows, table }: NewSeatLayout, options: SeatingOptions): PlanEditResult {
   const { section: wanted, zone, numbering, without } = options
   const section = typeof wanted === 'string' ? { ...newArea(plan, wanted), rows: [] } : wanted
@@ -126,7 +126,7 @@ export function withSeating(plan: HallPlan, { rows, table }: NewSeatLayout, opti
 const newSeat = (seatId: string, label: string, zone: string | undefined, at: Point): PlanSeat =>
   placedAt({ seatId, label, kind: 'seat' as const, ...(zone && { zone }) }, at)
 
-/** A new seat joins a row that passes within half a row of it, and that has a seat within `along`. */
+/** A new seat joins a row that is within half the row spacing and has a seat within `along`. */
 const joins = { along: 3, aside: usualStep.row / 2 }
 
 /** The row that a seat at `point` would join, and the point moved into line with that row. */

@@ -28,7 +28,7 @@ export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | '
   }
 }
 
-/** Draws a pillar or a sound desk, and removes the seats under it. */
+/** Adds a pillar or sound desk, and removes the seats under it. */
 export function withObstacle(plan: HallPlan, label: string, points: Fixture['points']): PlanEditResult {
   const box = boxAround(pointsOf(points))
   const under = seatsWhere(plan, seat => isWithin(box, seat))
@@ -43,7 +43,7 @@ export function withStandingArea(
   return { plan: { ...plan, standing: [...plan.standing, area] }, selection: selectionOf([], [area.areaId]) }
 }
 
-/** The label with the lowest number that no door of the plan has. */
+/** The lowest-numbered door label not yet used in the plan. */
 export function nextDoorLabel({ fixtures }: HallPlan, labelOf: (number: string) => string): string {
   const used = new Set(fixtures.flatMap(({ kind, label }) => (kind === 'door' ? [label] : [])))
   let number = 1
@@ -69,7 +69,7 @@ export function lineThrough({ section, row, seat }: FoundSeat, point: Point): Li
   return [plus(gap, across, Math.min(...depths) - 0.2), plus(gap, across, Math.max(...depths) + 0.2)]
 }
 
-/** Draws an aisle. Every row that it crosses opens there, so that the seats on its two sides are no neighbours. */
+/** Adds an aisle, opening a gap in every row it crosses so that the seats on either side are not neighbours. */
 export function withAisle(plan: HallPlan, line: LineSegment): PlanEditResult {
   const opened = withRows(plan, row => {
     const after = row.isTable
@@ -79,7 +79,7 @@ export function withAisle(plan: HallPlan, line: LineSegment): PlanEditResult {
     if (!a || !b || distance(a, b) >= usualStep.aisle) return row
     const along = heading(a, b)
     const crossing = plus(a, minus(b, a), sideOf(line, a) / (sideOf(line, a) - sideOf(line, b)))
-    // Each side moves until it is half an aisle from the line, so that the aisle's edges are straight.
+    // Move each side to half an aisle's width from the line, so that the aisle has straight edges.
     const shiftOf = (seat: Point, side: number) =>
       side * Math.max(0, usualStep.aisle / 2 - distance(seat, crossing))
     const seats = row.seats.map((seat, n) =>

@@ -11,13 +11,13 @@ interface RowGeometry {
   offsets: number[]
   length: number
   middle: Point
-  /** From the left end towards the right one. */
+  /** The direction from the left end to the right end. */
   along: Point
   /** How far the run lies behind the first one of its section. */
   depth: number
 }
 
-/** The selected seats of each row that is no table, section by section, the front row first. */
+/** The selected seats in each row, excluding tables, grouped by section with the front row first. */
 function runsOf(plan: HallPlan, selection: PlanSelection): RowGeometry[][] {
   const sections = new Map<object, Map<PlanRow, PlanSeat[]>>()
   for (const { section, row, seat } of selectedSeats(plan, selection)) {
@@ -65,11 +65,11 @@ function rearranged<T extends RowGeometry>(
   return withMovedSeats(plan, new Map(moved))
 }
 
-/** How the selected rows lie. A figure is undefined where too few seats or rows are selected to measure it. */
+/** The geometry of the selected rows. A value is undefined if too few seats or rows are selected to measure it. */
 export interface RowShape {
   /** The angle that the front row spans, in degrees; positive if its ends are nearer to the stage. */
   curve: number | undefined
-  /** In seat widths, from middle to middle. */
+  /** In seat widths, from centre to centre. */
   seatStep: number | undefined
   rowStep: number | undefined
 }
@@ -93,13 +93,13 @@ export function shapeOf(plan: HallPlan, selection: PlanSelection): RowShape {
 const stepsOf = <T>(all: readonly T[], step: (a: T, b: T) => number): number[] =>
   all.slice(1).map((one, n) => step(all[n] ?? one, one))
 
-/** The lower median, which aisles do not affect. Things on one spot do not count. */
+/** The lower median, which aisles do not affect. Overlapping items are ignored. */
 function usualOf(steps: readonly number[]): number | undefined {
   const sorted = steps.filter(step => step > 0.1).sort((a, b) => a - b)
   return sorted[(sorted.length - 1) >> 1]
 }
 
-/** On an arc, the way from an end to the middle turns away from the chord by a quarter of the arc's angle. */
+/** The angle between an arc's chord and the line from one end to its midpoint is a quarter of the arc's angle. */
 function curveOf({
   seats: [first = origin],
   middle,
@@ -109,7 +109,7 @@ function curveOf({
   return (4 * Math.atan2(dot(toMiddle, behind(along)), dot(toMiddle, along)) * 180) / Math.PI
 }
 
-/** The most that rows can be bent, in degrees. */
+/** The maximum curve of a row, in degrees. */
 export const curveAtMost = 270
 
 /** Bends the selected rows of each section into arcs around one centre. At 0 they are straight. */
@@ -129,7 +129,7 @@ export function curved(plan: HallPlan, selection: PlanSelection, degrees: number
   })
 }
 
-/** Seats that stand further apart than the most are no neighbours any more. */
+/** Seats further apart than the maximum are no longer neighbours. */
 export const stepLimits = { seat: { least: 0.8, most: 1.45 }, row: { least: 0.8, most: 10 } }
 
 const limited = (step: number, { least, most }: { least: number; most: number }) =>
@@ -145,7 +145,7 @@ export function withSeatStep(plan: HallPlan, selection: PlanSelection, step: num
   )
 }
 
-/** Moves the selected rows until they are `step` apart. The front row stays. */
+/** Moves the selected rows until they are `step` apart. The front row does not move. */
 export function withRowStep(plan: HallPlan, selection: PlanSelection, step: number): HallPlan {
   const { rowStep } = shapeOf(plan, selection)
   if (!rowStep) return plan

@@ -8,13 +8,13 @@ export interface PlanSelection {
   shapes: ReadonlySet<string>
 }
 
-/** A plan after an edit that makes new things, and those things. */
+/** The plan after an edit, with the items that the edit created. */
 export interface PlanEditResult {
   plan: HallPlan
   selection: PlanSelection
 }
 
-/** The picture under the plan, among a selection's shapes. No stored id has a colon. */
+/** The id of the background picture in a selection's shapes. Stored ids never contain a colon. */
 export const pictureId = ':picture'
 
 export const selectionOf = (seats: Iterable<PlanSeat>, shapes: Iterable<string> = []): PlanSelection => ({
@@ -32,7 +32,7 @@ export const united = (a: PlanSelection, b: PlanSelection): PlanSelection => ({
 export const includes = (all: PlanSelection, part: PlanSelection): boolean =>
   [...part.seats].every(id => all.seats.has(id)) && [...part.shapes].every(id => all.shapes.has(id))
 
-/** Adds `part`, or takes it away if all of it is selected. */
+/** Adds `part` to the selection, or removes it if it is already fully selected. */
 export function toggled(all: PlanSelection, part: PlanSelection): PlanSelection {
   if (!includes(all, part)) return united(all, part)
   return {
@@ -48,7 +48,7 @@ export interface PlanShape {
   points: Corners
 }
 
-/** The standing areas and fixtures of a plan, in the order in which they lie on each other. */
+/** The standing areas and fixtures of a plan, in stacking order. */
 export const shapesOf = ({ standing, fixtures }: HallPlan): PlanShape[] => [
   ...standing.map(({ areaId, name, points }) => ({ id: areaId, name, kind: 'standing' as const, points })),
   ...fixtures.map(({ fixtureId, label, kind, points }) => ({ id: fixtureId, name: label, kind, points })),
@@ -66,7 +66,7 @@ export function selectedSeats(plan: HallPlan, { seats }: PlanSelection): FoundSe
   return found
 }
 
-/** The box around the selected seats' centres and shapes. */
+/** The bounding box of the selected shapes and seat centres. */
 export const boxOf = (plan: HallPlan, selection: PlanSelection): BoundingBox =>
   boxAround([
     ...selectedSeats(plan, selection).map(({ seat }) => seat),
@@ -76,7 +76,7 @@ export const boxOf = (plan: HallPlan, selection: PlanSelection): BoundingBox =>
 export const seatsWhere = (plan: HallPlan, test: (seat: PlanSeat) => unknown): PlanSelection =>
   selectionOf(Array.from(seatsIn(plan), ({ seat }) => seat).filter(test))
 
-/** Seats whose centre lies in `box`, and shapes that lie in it whole. */
+/** Seats whose centre is in `box`, and shapes entirely inside it. */
 export const within = (plan: HallPlan, box: BoundingBox): PlanSelection => ({
   seats: seatsWhere(plan, seat => isWithin(box, seat)).seats,
   shapes: new Set(
@@ -92,7 +92,7 @@ export const everything = (plan: HallPlan): PlanSelection => ({
 const standsAround = (row: PlanRow, shape: PlanShape) =>
   row.isTable && shape.kind === 'table' && distance(middleOf(boxAround(row.seats)), middleOfShape(shape)) < 1
 
-/** Whole rows, with the tables that they stand around. */
+/** Whole rows, including their tables. */
 export function wholeRows(plan: HallPlan, rows: readonly PlanRow[]): PlanSelection {
   const tables = shapesOf(plan).filter(shape => rows.some(row => standsAround(row, shape)))
   return selectionOf(
@@ -128,7 +128,7 @@ export function wholeShape(plan: HallPlan, shape: PlanShape): PlanSelection {
   )
 }
 
-/** The seats between two seats of a section: in each row from the one to the other, those that stand between them. */
+/** The block of seats between two seats in a section, across all the rows from one to the other. */
 export function between(from: FoundSeat, to: FoundSeat): PlanSelection {
   if (from.section !== to.section) return selectionOf([from.seat, to.seat])
   const span = <T>(all: readonly T[], a: number, b: number) => all.slice(Math.min(a, b), Math.max(a, b) + 1)
@@ -140,7 +140,7 @@ export function between(from: FoundSeat, to: FoundSeat): PlanSelection {
   )
 }
 
-/** The place in `seats` that corresponds to a seat of another row: the same end, or else the nearest seat. */
+/** The index in `seats` that corresponds to a seat in another row: the same end, or otherwise the nearest seat. */
 function placeLike({ row, seat }: FoundSeat, seats: readonly PlanSeat[]): number {
   const isAtEnd = row.seats.length > 1 && (seat === row.seats[0] || seat === row.seats.at(-1))
   const far = seats.map((other, n) =>

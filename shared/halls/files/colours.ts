@@ -28,7 +28,7 @@ const hues = [
   [325, 'purple'],
 ] as const
 
-/** What people call a colour such as `#FFD966`. A cell without a colour is white. */
+/** The everyday name of a colour such as `#FFD966`. A cell without a colour is white. */
 export function nameOfColour(fill = '#ffffff'): ColourName | undefined {
   if (!/^#[\da-f]{6}$/i.test(fill)) return colourNamedBy(fill)
   const [r = 0, g = 0, b = 0] = [1, 3, 5].map(at => Number.parseInt(fill.slice(at, at + 2), 16))

@@ -14,9 +14,9 @@ export interface DraftSeat extends Point {
   label: string
   zone?: string | undefined
   level?: string | undefined
-  /** The file's own permanent id of the seat. */
+  /** The seat's permanent id in the file. */
   guid?: string | undefined
-  /** The guid of a companion's wheelchair place, or its label in the same row. */
+  /** For a companion seat: the guid of its wheelchair space, or that space's label in the same row. */
   companionOf?: string | undefined
   isAtTable?: boolean | undefined
   marks?: DraftSeatMarks
@@ -27,16 +27,16 @@ export interface DraftFixture extends Pick<Fixture, 'kind' | 'label'> {
   points: Point[]
 }
 
-/** What every reader makes of its form. The steps then change it in place until it is a plan. */
+/** The intermediate result of every format's reader. Later steps modify it in place to produce a plan. */
 export interface PlanDraft {
-  /** `none`: the file has no positions. `own`: it has its own unit. `seats`: its unit is the seat's width. */
+  /** `none`: the file has no positions. `own`: it uses its own unit. `seats`: it uses seat widths. */
   units: 'none' | 'own' | 'seats'
   seats: DraftSeat[]
   fixtures: DraftFixture[]
   standing: { name: string; capacity: number; points: Point[] }[]
-  /** The zones that the file declares, if its form has such a list. */
+  /** The zones that the file declares, if its format lists them. */
   zones?: { name: string; colour?: string | undefined }[]
-  /** The ids of sections by name, in a file that we wrote. */
+  /** Section ids by name, for a file that we exported. */
   areaIds?: Map<string, string>
 }
 
@@ -47,7 +47,7 @@ export function checkSeatCount(count: number): void {
   if (count > seatsAtMost) throw new UnreadableFile('too-many-seats', seatsAtMost)
 }
 
-/** The things with the same key, in the order in which the keys first appear. No group is empty. */
+/** Groups items by key, in the order in which the keys first appear. No group is empty. */
 export function groupsOf<T>(things: Iterable<T>, keyOf: (thing: T) => unknown): [T, ...T[]][] {
   const groups = new Map<unknown, [T, ...T[]]>()
   for (const thing of things) {

@@ -7,7 +7,7 @@ describe('a list', () => {
   const column = (heading: string, ...values: string[]) =>
     [`Row;Seat;${heading}`, ...values.map((value, n) => `A;${n + 1};${value}`)].join('\n')
 
-  it('asks about each kind that is not plain, and proposes what it can', () => {
+  it('asks about each unclear seat type, and suggests one where it can', () => {
     const file = column('Type', 'W/C', 'RV', 'Disabled', 'Standard', 'Sofa', 'no wheelchair')
     const trial = tried(file)
     expect(kindsIn(trial)).toEqual(['wheelchair', 'restricted-view', 'wheelchair', 'seat', 'seat', 'seat'])
@@ -23,7 +23,7 @@ describe('a list', () => {
     expect([answered.seats, zonesIn(answered)[3], openQuestionsOf(answered)]).toEqual([5, 'Sofa', []])
   })
 
-  it('asks about notes that hint at a kind, and reads seats that are joined by &', () => {
+  it('asks about notes that hint at a seat type, and reads seats joined by &', () => {
     const file = column('Notes', 'Wheelchair space', 'Companion', 'Restricted view - rig', 'squeaks')
     const trial = tried(`${file}\nB;1-2 & 4;`)
     expect(kindsIn(trial).slice(0, 4)).toEqual(['wheelchair', 'companion', 'restricted-view', 'seat'])
@@ -31,7 +31,7 @@ describe('a list', () => {
     expect([examplesIn(trial, 'unread-text'), trial.seats]).toEqual([['squeaks'], 7])
   })
 
-  it('reads columns that say yes or no, and names what else they hold', () => {
+  it('reads yes/no columns, and reports any other values in them', () => {
     const trial = tried(
       [
         'Row;Seat;Band;Wheelchair;Companion;Restricted view;House seat;Notes',
@@ -55,7 +55,7 @@ describe('a list', () => {
     ])
   })
 
-  it('makes one zone of a price in any spelling, but not of two currencies', () => {
+  it('merges different spellings of a price into one zone, but not different currencies', () => {
     const file = column('Price', '£25.00', '£25', '25', '25.00', '12,5', '12.50 GBP')
     expect(new Set(zonesIn(tried(file)))).toEqual(new Set(['£25.00', '12,5']))
     expect(examplesIn(tried(file), 'spellings')?.[0]).toBe('£25.00 = £25 = 25')
@@ -65,7 +65,7 @@ describe('a list', () => {
   })
 
   it.each(['A,#DIV/0!,Z', 'A,n/a,Z', '#REF!,2,Z', 'n/a,2,Z', 'A,2,#N/A', 'A,aisle,Z', 'A,2.5,Z'])(
-    'makes no seat of %s',
+    'does not read %s as a seat',
     line => {
       const trial = tried(`Row,Seat,Zone\nA,1,Z\n${line}`)
       expect([trial.seats, faultsOf(trial)]).toMatchObject([1, [{ line: 3 }]])
@@ -85,7 +85,7 @@ describe('a list', () => {
     expect(fromStage({ 'row-order': 'counted' })?.[0]).toBe('A@0')
   })
 
-  it('names every text that it does not use', () => {
+  it('reports all unused text', () => {
     const trial = tried('Our hall\nRow,Seat,Zone,Price,Note\nA,1,Z,£9,wobbly,ask Tom\nTotal,1\nRow Z is gone')
     expect(examplesIn(trial, 'unread-text')).toEqual([
       'Our hall',
@@ -117,7 +117,7 @@ describe('a drawing', () => {
       'next to the labels of the rows',
       ',,,STALLS\nBOX A,,A,1,2,,3,4,A,BOX B\n1,2,B,1,2,,3,4,B,1,2\n3,4,C,1,2,,3,4,C,3,4',
     ],
-  ])('makes sections of boxes whose names stand %s', (_, file) => {
+  ])('creates sections for boxes whose names are %s', (_, file) => {
     const trial = tried(`,,,,,STAGE\n${file}`)
     expect(rowsIn(trial)).toEqual([
       ...['A', 'B', 'C'].map(row => `STALLS ${row}: 1 2 | 3 4`),
@@ -126,7 +126,7 @@ describe('a drawing', () => {
     expect([unreadIn(trial), problemsIn(trial)]).toEqual([0, []])
   })
 
-  it('keeps the own rows of named blocks side by side', () => {
+  it('keeps separate rows for named blocks that are side by side', () => {
     expect(rowsIn(tried(',Slips,,,,Stalls\nX,1,2,,A,1,2,3\nY,1,2,,B,1,2,3'))).toEqual([
       'Stalls A: 1 2 3',
       'Stalls B: 1 2 3',
@@ -167,18 +167,18 @@ describe('a drawing', () => {
     'Key:;Wheelchair~g;Premium £28~y',
     'Key: green = Wheelchair, gold = Premium £28',
     'grün;Wheelchair\ngelb~y;Premium £28',
-  ])('reads the key %j', key => {
+  ])('reads the legend %j', key => {
     const trial = tried(painted(`;Stalls~y\nA;1~y;2~y;3~g\n${key}`))
     expect(examplesIn(trial, 'colours')).toEqual(['yellow: Premium £28', 'green: Wheelchair'])
     expect(kindsIn(trial)).toEqual(['seat', 'seat', 'wheelchair'])
     expect([rowsIn(trial), unreadIn(trial)]).toEqual([['Stalls A: 1 2 3'], 0])
   })
 
-  it('reads a key of marks', () => {
+  it('reads a legend of marks', () => {
     expect(kindsIn(tried('Row A,x,x,w\nw = Wheelchair'))).toEqual(['seat', 'seat', 'wheelchair'])
   })
 
-  it('draws pillars and a sound desk, and names the words that it does not use', () => {
+  it('draws pillars and a sound desk, and reports unused words', () => {
     const trial = tried('A,1,2,Pillar,4,5,,wobbly\n,,Sound desk\nB,1,2,3,4,5\nAsk Tom')
     expect(rowsIn(trial)).toEqual(['Hall A: 1 2 | 4 5', 'Hall B: 1 2 3 4 5'])
     expect(trial.plan.fixtures.map(({ label }) => label)).toEqual(['Pillar', 'Sound desk'])
@@ -186,7 +186,7 @@ describe('a drawing', () => {
   })
 })
 
-it('names the texts of an SVG that are not in the plan', () => {
+it('reports SVG text that is not in the plan', () => {
   const svg =
     '<svg><circle cx="0" cy="0" r="4"/><circle cx="10" cy="0" r="4"/><text>A</text><text>Red: press</text></svg>'
   expect(examplesIn(tried(svg), 'unread-text')).toEqual(['Red: press'])

@@ -1,6 +1,6 @@
 import { distance, type Point } from '../seating-blocks'
 
-/** The distance between two rows of a plan that we draw, in seat widths. */
+/** The row spacing in a generated plan, in seat widths. */
 export const rowPitch = 1.25
 
 export interface DraftBounds {
@@ -55,11 +55,11 @@ export function move(points: readonly Point[], x: number, y: number): void {
 export const medianOf = (values: readonly number[]): number | undefined =>
   values.toSorted((a, b) => a - b)[(values.length - 1) >> 1]
 
-/** Each thing with the one after it. */
+/** Pairs each item with the next. */
 export const pairsOf = <T>(things: readonly T[]): [T, T][] =>
   things.slice(1).map((thing, n) => [things[n] as T, thing])
 
-/** Finds the points that lie within `reach` of a point, without looking at all of them. */
+/** A spatial index for finding the points within `reach` of a point. */
 export class Nearby<T extends Point> {
   private readonly cells = new Map<number, T[]>()
 

@@ -1,14 +1,17 @@
 import { strFromU8, strToU8 } from 'fflate'
 import { id } from '../../base/ids'
 
-// Node and every browser have these, but `shared` is compiled without the types of either.
+// Available in Node and all browsers, but `shared` is compiled without the types for either.
 declare function btoa(bytes: string): string
 declare function atob(text: string): string
 
-/** Begins a seat id that holds another program's id in base64, because that has characters which our ids cannot have. */
+/**
+ * The prefix of a seat id that wraps another program's id in base64, because it contains characters that our ids do not
+ * allow.
+ */
 const wrapped = '_.'
 
-/** The seat id for another program's id. @returns undefined if that is empty or longer than 88 bytes */
+/** The seat id for another program's id. @returns undefined if that id is empty or longer than 88 bytes */
 export function seatIdFor(guid: string): string | undefined {
   if (!guid) return undefined
   if (id.safeParse(guid).success && !guid.startsWith(wrapped)) return guid

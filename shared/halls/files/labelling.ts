@@ -6,11 +6,11 @@ import { pairsOf } from './geometry'
 import type { PlanAnswerTo, Reading } from './reading'
 import { colourIn } from './words'
 
-/* Drawings show where seats stand, but often not what they are called. */
+/* Drawings show seat positions, but often no labels. */
 
 type RowToLabel = readonly DraftSeat[]
 
-/** Labels the rows of each section, which are given from the front to the back. */
+/** Labels each section's rows, which must be ordered from front to back. */
 export function letterRows(sections: readonly (readonly RowToLabel[])[], reading: Reading): void {
   const names = sections.flatMap(rows => rows.map(([seat]) => seat?.section ?? ''))
   const answer = reading.ask('lettering', names)
@@ -28,7 +28,7 @@ const numberings: Record<PlanAnswerTo<'numbering'>, Numbering> = {
   'odd-right': { scheme: 'odd-right' },
 }
 
-/** Labels the seats of each row, which are given from left to right, `pitch` apart. */
+/** Labels each row's seats, which must be ordered from left to right, `pitch` apart. */
 export function numberSeats(rows: readonly RowToLabel[], pitch: number, reading: Reading): void {
   const names = rows.flatMap(([seat]) => (seat ? reading.rowName(seat) : []))
   const numbering = numberings[reading.ask('numbering', names)]
@@ -40,13 +40,13 @@ export function numberSeats(rows: readonly RowToLabel[], pitch: number, reading:
   }
 }
 
-/** More colours than these are decoration. */
+/** With more colours than this, they are treated as decoration. */
 const coloursAtMost = 20
 
 /**
- * Where seats are painted in several colours, gives those of each colour a zone.
- * @param key what the drawing says that its colours mean
- * @returns these zones
+ * If seats have several colours, creates a zone for each colour.
+ * @param key the drawing's colour legend
+ * @returns the new zones
  */
 export function zonesByColour(
   fills: ReadonlyMap<DraftSeat, string | undefined>,

@@ -29,11 +29,11 @@ it.each<[string, string | Uint8Array, Unreadable]>([
   expect(() => tried(file)).toThrow(reason)
 })
 
-it('refuses a file of 1 GB by its size alone', () => {
+it('refuses a 1 GB file by its size alone', () => {
   expect(() => checkBeginning(1e9, strToU8('Row,Seat'))).toThrow('too-large')
 })
 
-it('stops unpacking an archive that does not say how large it is', () => {
+it('stops unpacking an archive that does not declare its size', () => {
   const pieces: Uint8Array[] = []
   const sheet = new ZipDeflate('content.xml', { level: 1 })
   const archive = new Zip((_, piece) => pieces.push(piece))

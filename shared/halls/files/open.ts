@@ -20,22 +20,22 @@ import { planOf } from './steps/plan-of'
 import { readSvg } from './svg/read-svg'
 import { shapesOf } from './svg/shapes'
 
-/** A file that is parsed, and can be read with different answers. */
+/** A parsed file, which can be reread with different answers. */
 export interface PlanFile {
   form: 'own' | 'pretix' | 'list' | 'drawing' | 'svg'
-  /** What the file calls its hall. */
+  /** The hall's name in the file. */
   name?: string | undefined
   read(reading: Reading): HallPlan
 }
 
-/** How files begin that people bring in place of a plan. */
+/** Signatures of the file types that people mistakenly supply as a plan. */
 const beginnings: [RegExp, Unreadable][] = [
   [/^%PDF/, 'pdf'],
   [/^(\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF....WEBP|II\*\0|MM\0\*|BM....\0\0\0\0|....ftyp)/s, 'picture'],
   [/^\xd0\xcf/, 'old-workbook'],
 ]
 
-/** So many bytes tell `checkBeginning` enough. */
+/** The number of bytes that `checkBeginning` needs. */
 export const beginningBytes = 16
 
 /** Refuses a file by its size and its first bytes, so that it need not be read. @throws UnreadableFile */
@@ -46,14 +46,14 @@ export function checkBeginning(size: number, bytes: Uint8Array): void {
   checkSize(size)
 }
 
-/** Recognises a file's form by its content. @throws UnreadableFile */
+/** Detects a file's format from its content. @throws UnreadableFile */
 export function openPlanFile(bytes: Uint8Array): PlanFile {
   checkBeginning(bytes.length, bytes)
   try {
     const isZip = String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04'
     return isZip ? openSheets(workbookSheets(bytes)) : openText(textOf(bytes))
   } catch (error) {
-    // Elements that are nested thousands deep overflow the stack.
+    // Elements nested thousands of levels deep overflow the stack.
     throw error instanceof RangeError ? new UnreadableFile('broken') : error
   }
 }
@@ -75,7 +75,7 @@ function openJson(text: string): PlanFile {
     const position = /position (\d+)/.exec(String(error))?.[1]
     throw new UnreadableFile('broken', position ? text.slice(0, Number(position)).split('\n').length : 0)
   }
-  // pretix's API gives the plan as the field `layout`.
+  // The pretix API returns the plan in the `layout` field.
   const { data } = pretixPlan.safeParse((json as { layout?: unknown }).layout ?? json)
   if (!data) throw new UnreadableFile('no-plan')
   return { form: 'pretix', name: data.name, read: reading => planOf(readPretix(data, reading), reading) }

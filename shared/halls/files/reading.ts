@@ -1,7 +1,7 @@
 import type { ColourName } from './colours'
 import type { DraftSeat, InRow } from './draft'
 
-/** Each question that a file can leave open, with its answers. The first is the usual default. */
+/** Every question that a file can raise, with its possible answers. The first is normally the default. */
 export const answersTo = {
   sheets: ['all', 'first'],
   'unread-columns': ['ignore'],
@@ -37,22 +37,22 @@ export const answersTo = {
 export type PlanQuestionId = keyof typeof answersTo
 export type PlanAnswerTo<Id extends PlanQuestionId> = (typeof answersTo)[Id][number]
 
-/** The answers that somebody has chosen, by `keyOf` their questions. An answer that its question does not have counts as none. */
+/** The user's answers, keyed by `keyOf` of each question. Invalid answers are ignored. */
 export type PlanAnswers = Partial<Record<string, string>>
 
-/** One question covers everything in the file that it concerns. */
+/** One question covers all affected items in the file. */
 export interface PlanQuestion {
   id: PlanQuestionId
-  /** The value that is asked about, where each value has a question of its own. */
+  /** The value in question, for questions asked once per value. */
   about?: string | undefined
-  /** The answer that the plan was made with. */
+  /** The answer used to build the plan. */
   answer: string
-  /** How many seats, rows or sections it concerns, and the first of them. */
+  /** The number of affected seats, rows or sections, and the first few as examples. */
   count: number
   examples: string[]
 }
 
-/** Such as `gaps` or `kind:w/c`. An answer to `kind` alone counts for every value without an answer of its own. */
+/** A key such as `gaps` or `kind:w/c`. An answer to plain `kind` applies to every value without its own answer. */
 export const keyOf = ({ id, about }: Pick<PlanQuestion, 'id' | 'about'>): string =>
   about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
 
@@ -71,7 +71,7 @@ export type PlanRejectionReason =
   | 'sheet'
   | 'left-out'
 
-/** Something in the file that is not in the plan. `left-out` follows from an answer; the others are faults of the file. */
+/** Something in the file that is not in the plan. `left-out` results from an answer; the other reasons are errors in the file. */
 export interface Rejection {
   reason: PlanRejectionReason
   /** The text that could not be read, or the seat. */
@@ -79,7 +79,7 @@ export interface Rejection {
   line?: number | undefined
 }
 
-/** The names of things that a file leaves unnamed, in the venue's language. */
+/** Default names for items that a file leaves unnamed, in the venue's language. */
 export interface DefaultPlanNames {
   section: string
   zone: string
@@ -87,12 +87,12 @@ export interface DefaultPlanNames {
   category: string
   stage: string
   colours: Record<ColourName, string>
-  /** How a question names a row or a seat. */
+  /** Formats a row or seat for use in a question. */
   rowAt(section: string, row: string): string
   seatAt(section: string, row: string, seat: string): string
 }
 
-/** These questions cannot be judged by a sample, so they name more of what they concern. */
+/** A small sample is not enough to answer these questions, so they list more examples. */
 const listing: readonly PlanQuestionId[] = [
   'unread-columns',
   'unread-text',
@@ -103,7 +103,7 @@ const listing: readonly PlanQuestionId[] = [
 ]
 const examplesAtMost = (id: PlanQuestionId) => (listing.includes(id) ? 20 : 3)
 
-/** One pass through a file. It gives out the answers, and notes each question and everything that is rejected. */
+/** One pass through a file. It supplies the answers, and records each question and rejection. */
 export class Reading {
   readonly questions: PlanQuestion[] = []
   readonly rejected: Rejection[] = []
@@ -114,8 +114,8 @@ export class Reading {
   ) {}
 
   /**
-   * @param concerned the name of each thing that the question is about; with none, it is not asked
-   * @param usual the default, where the file suggests another than the question's first answer
+   * @param concerned the names of the affected items; if empty, the question is not asked
+   * @param usual the default, if the file suggests something other than the first answer
    * @param about the value that this question is about
    */
   ask<Id extends PlanQuestionId>(

@@ -3,7 +3,7 @@ import { emptyPlan, type HallPlan, seatCountOf } from '../plan'
 import type { PlanFile } from './open'
 import { type PlanAnswers, type DefaultPlanNames, type PlanQuestion, Reading, type Rejection } from './reading'
 
-/** What an import would make of a file. */
+/** A preview of importing a file. */
 export interface PlanImportPreview {
   plan: HallPlan
   seats: number
@@ -27,15 +27,15 @@ export function trialOf(file: PlanFile, { names, answers = {}, before = emptyPla
   return { plan, seats, questions: reading.questions, rejected }
 }
 
-/** The rejections that may be seats which the plan lacks although nobody chose so. */
+/** The rejections that may be seats unintentionally missing from the plan. */
 export const faultsOf = ({ rejected }: PlanImportPreview): Rejection[] =>
   rejected.filter(({ reason }) => reason !== 'left-out' && reason !== 'sheet')
 
-/** The questions for which no answer is a safe guess, and which nobody has answered. */
+/** The unanswered questions that have no safe default. */
 export const openQuestionsOf = ({ questions }: PlanImportPreview): PlanQuestion[] =>
   questions.filter(({ answer }) => answer === 'open')
 
-/** How many lines, columns, sheets and texts of the file are not in the plan, although nobody chose so. */
+/** How many lines, columns, sheets and texts in the file were unintentionally left out of the plan. */
 export const unreadIn = ({ rejected, questions }: PlanImportPreview): number =>
   rejected.filter(({ reason }) => reason !== 'left-out').length +
   questions.reduce(

@@ -2,7 +2,7 @@ import { folded } from '../../base/folded'
 import type { PlanSeat } from '../plan'
 import { groupsOf } from './draft'
 
-/* The English and German words by which the readers recognise things. They are matched against `folded` text. */
+/* The English and German keywords that the readers recognise. They are matched against `folded` text. */
 
 export const isStageWord = (text: string): boolean =>
   /^(the |die )?(stage|buh?ne|buehne|podium|screen|leinwand|spielfeld|spielflache|court|pitch)( ?\d+)?$/.test(
@@ -18,14 +18,14 @@ export const isBoxName = (text: string): boolean => /\bbox(es)?\b|logen?\b/.test
 export const rowNamedBy = (text: string): string | undefined =>
   /^(?:row|reihe)[\s_.:-]*([a-z]{1,2}|\d{1,3}[a-z]?)$/i.exec(text)?.[1]
 
-/** A companion's name often mentions the wheelchair, so it is tried first. */
+/** The name of a companion seat often mentions the wheelchair, so it is checked first. */
 const kindWords: [PlanSeat['kind'], RegExp][] = [
   ['companion', /companion|carer|begleit/],
   ['wheelchair', /wheelchair|rollstuhl|\brolli/],
   ['restricted-view', /(restricted|obstructed|limited|partial) view|sicht(be|ein)|eingeschrankte sicht/],
 ]
 
-/** The kind of seat that a name such as `Rollstuhlplatz` tells of. */
+/** The kind of seat indicated by a name such as `Rollstuhlplatz`. */
 export function kindNamedBy(name: string): PlanSeat['kind'] | undefined {
   const words = folded(name)
   return kindWords.find(([, pattern]) => pattern.test(words))?.[0]
@@ -36,7 +36,10 @@ const kindHints: [PlanSeat['kind'], RegExp][] = [
   ['restricted-view', /\b(r ?v|restricted|obstructed|horplatz)\b/],
 ]
 
-/** The kind of seat that a name tells of, or that an abbreviation such as `W/C` may mean. Ask before it counts. */
+/**
+ * The kind of seat indicated by a name, or suggested by an abbreviation such as `W/C`. Confirm with the user before
+ * applying it.
+ */
 export function kindHintedBy(name: string): PlanSeat['kind'] | undefined {
   if (name.includes('♿')) return 'wheelchair'
   const words = folded(name)
@@ -62,7 +65,7 @@ const romanValue = (label: string) =>
     .map(letter => romanValues[letter] ?? 0)
     .reduce((sum, value, n, all) => sum + (value < (all[n + 1] ?? 0) ? -value : value), 0)
 
-/** Sorts by label as people count: 2 before 10, Z before AA, V before IX. */
+/** Sorts by label in natural order: 2 before 10, Z before AA, V before IX. */
 export function inNaturalOrder<T>(things: readonly T[], labelOf: (thing: T) => string): T[] {
   const isRoman = things.every(thing => /^[IVX]+$/.test(labelOf(thing)))
   const rankOf = (label: string) => (isRoman ? romanValue(label) : /^[a-z]+$/i.test(label) ? label.length : 0)

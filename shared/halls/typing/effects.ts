@@ -19,8 +19,8 @@ export const marksSeats = ({ phrases }: TypedPlanLine): boolean => marks.some(to
 export const changesSeats = ({ phrases }: TypedPlanLine): boolean => changes.some(topic => phrases.has(topic))
 
 /**
- * The phrases of a line that were understood, but change nothing.
- * @param missed the topics that found nothing to change in this line's rows
+ * The phrases in a line that were understood but have no effect.
+ * @param missed the topics that matched nothing in this line's rows
  */
 export function idleIn(
   line: TypedPlanLine,

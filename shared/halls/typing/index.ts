@@ -12,15 +12,15 @@ import type { Vocabulary } from './rules'
 
 export type { LineProblem } from './reading'
 
-/** The room between two areas, and between the stage and the first row, in seat widths. */
+/** The gap between two areas, and between the stage and the first row, in seat widths. */
 const gap = 3.5
-/** The room between two sections side by side, with the row labels of both. */
+/** The gap between two side-by-side sections, allowing for both sets of row labels. */
 const sideGap = 5
 
 /**
- * Returns a function that draws typed lines into a plan. A typed area replaces the plan's area of the same name and
- * keeps its ids and its place; other typed areas go behind everything that is there, or to the side that they name.
- * The areas whose folded names are in `spared` stay as they are.
+ * Returns a function that adds typed lines to a plan. A typed area replaces an existing area of the same name, keeping
+ * its ids and position. New areas go behind everything else, or on the side that they specify. Areas whose folded names
+ * are in `spared` are left unchanged.
  */
 export function hallTyper(
   vocabularies: readonly Vocabulary[],
@@ -80,7 +80,7 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<HallObstacl
   ]
   const { middle } = boxOf(everything())
 
-  /** Adds an area, or replaces its namesake. `draw` gets the middle of the area's front edge. */
+  /** Adds an area, or replaces the one with the same name. `draw` receives the centre of the area's front edge. */
   function put<Area extends { name: string }>(
     areas: Area[],
     pointsOf: (area: Area) => PointTuple[],
@@ -100,7 +100,7 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<HallObstacl
     }
   }
 
-  /** The first free spot beside the first section, from its front row backwards. */
+  /** The first empty spot beside the first section, searching back from its front row. */
   function beside(side: 'left' | 'right', width: number, depth: number): PointTuple {
     const { middle, top, ...main } = boxOf(plan.sections.slice(0, 1).flatMap(seatPoints))
     const x = middle + (side === 'left' ? -1 : 1) * (main.width / 2 + sideGap + width / 2)
@@ -121,7 +121,7 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<HallObstacl
         laid.map(row => ({ ...row, seats: row.seats.map(seat => placed(seat, seat.x + x, seat.y + y)) })),
         missing,
       )
-      // The ids name the section, so that typing it again replaces its pillars too.
+      // The ids include the section, so that retyping it also replaces its pillars.
       const prefix = `${(namesake?.areaId ?? areaId).slice(-100)}.typed.`
       plan.fixtures = [
         ...plan.fixtures.filter(({ fixtureId }) => !fixtureId.startsWith(prefix)),
@@ -140,7 +140,7 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<HallObstacl
     put(plan.sections, seatPoints, name, draw, side && beside(side, width, bottom))
   }
   for (const { door, level, ...area } of typed.standing) {
-    // Two people stand where one would sit.
+    // Two standing people take up the space of one seat.
     const depth = Math.min(200, Math.max(3, Math.sqrt(area.capacity / 4)))
     put<StandingArea>(plan.standing, corners, area.name, (x, y) => ({
       areaId: newIdFor(area.name),

@@ -1,31 +1,31 @@
 import { rulesOf, type ParsedRowDetails, type RowDetailName, type Vocabulary } from './rules'
 import { shorthandOf } from './shorthand'
 
-/** What one typed line says. */
+/** One typed line, parsed. */
 export interface TypedPlanLine extends ParsedRowDetails {
   /** The section that begins here, or the standing area's name. */
   heading?: string
   /** The first and the last row. */
   rows?: [string, string]
   standing?: number
-  /** It says how many seats, as `4 chairs` does, and not which. */
+  /** The line gives a number of seats, as in `4 chairs`, rather than specific seats. */
   isCount?: boolean
-  /** Words whose number may be a count, or a part of a name or seat: `2 wheelchairs`, `Level 1 200 standing`. */
+  /** Words whose number may be either a count or part of a name or seat: `2 wheelchairs`, `Level 1 200 standing`. */
   mayBeCount?: string
-  /** It speaks of several things, as `Boxes 1-2:` and `each` do. */
+  /** The line refers to several items, as with `Boxes 1-2:` or `each`. */
   isSeveral?: boolean
   /** The words that were typed for each topic. */
   phrases: Map<RowDetailName, string>
   /** The words that were not understood. */
   unknown: string[]
-  /** The phrases that contradict an earlier one of the line. */
+  /** The phrases that contradict an earlier one in the line. */
   overruled: string[]
 }
 
-/** A typed line as the plain lines that it stands for. */
+/** A typed line expanded into plain lines. */
 export interface Readings {
   usual: TypedPlanLine[]
-  /** What it says if `A1` is a seat, and not a row. */
+  /** The alternative reading in which `A1` is a seat rather than a row. */
   ofSeats: TypedPlanLine[] | undefined
 }
 
@@ -50,7 +50,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     'iu',
   )
   const heading = new RegExp(`^([^,]+?)(?:\\s*,|\\s+(?=${any('rows')}|${row}${to}|[a-z]\\s+\\d)|$)`, 'iu')
-  /** `4 chairs` and `seats 1-4` name no row. `4 seats 1-20` names row 4. */
+  /** `4 chairs` and `seats 1-4` specify no row. `4 seats 1-20` specifies row 4. */
   const seats = `\\d+\\s*${any('seats')}(?!\\s*\\d)|${any('seats')}\\s*\\d`
   const onlySeats = new RegExp(`^(?:${seats})`, 'iu')
   const box = new RegExp(`^(${any('box')}\\s*\\S+?)[\\s:,]+(?=${seats})`, 'iu')
@@ -72,7 +72,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
       (last !== undefined || all !== first || /^(\p{L})\1*$|\d|^[A-Z]{2}$/u.test(first))
     )
   }
-  /** `Row A:`, `A to C:` and `A: 10 seats` name rows, and no section. */
+  /** `Row A:`, `A to C:` and `A: 10 seats` refer to rows, not sections. */
   const rowsAndColon = new RegExp(
     `^(?:(?:${any('rows')}\\s*${row}(?:${to}${row})?|${row}${to}${row})\\s*:|[a-z]\\s*:\\s*(?:${seats}|\\d+(?:${to}\\d+)?\\s*(?:,|$)))`,
     'iu',
@@ -139,7 +139,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
 
 const fromNextWord = (text: string) => text.replace(/^[\s,;:.()]+/, '')
 
-/** Lists add up. Anything else may be said again, as in "odd left, even right", but not contradicted. */
+/** Lists accumulate. Anything else may be repeated, as in "odd left, even right", but not contradicted. */
 function add(line: TypedPlanLine, said: ParsedRowDetails, phrase: string): void {
   for (const topic of Object.keys(said) as RowDetailName[]) {
     const [before, value] = [line[topic], said[topic]]

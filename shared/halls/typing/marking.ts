@@ -19,11 +19,11 @@ export function mark(
   }
 }
 
-/** Whether a seat is a companion's, or a wheelchair place that has one. */
+/** Whether a seat is a companion seat, or a wheelchair space that has one. */
 export const isPaired = (seat: PlanSeat, row: readonly PlanSeat[]): boolean =>
   seat.kind === 'companion' || row.some(({ companionOf }) => companionOf === seat.seatId)
 
-/** Pairs a wheelchair place with a seat beside it, or a seat with such a place: the nearer, and else one that is named. */
+/** Pairs a wheelchair space with an adjacent seat, or vice versa. Prefers the nearer one, then one that is named. */
 function pair(seat: PlanSeat, row: readonly PlanSeat[], named: readonly PlanSeat[]): void {
   if (seat.kind === 'restricted-view' || isPaired(seat, row)) return
   const at = row.indexOf(seat)

@@ -3,10 +3,10 @@ import { type HallObstacle, outlineOver } from '../obstacles'
 import type { PlanRow } from '../plan'
 import type { TypedSection } from './reading'
 
-/** Missing seats within this distance, in seat widths, make room for one thing. A desk may reach across an aisle. */
+/** Missing seats within this distance, in seat widths, belong to the same obstacle. A desk may span an aisle. */
 const reach: Record<HallObstacle, number> = { pillar: 1.6, desk: 2.5 }
 
-/** Takes the missing seats out of rows that are laid out, and outlines what stands in their place. */
+/** Removes the missing seats from laid-out rows, and outlines the obstacles in their place. */
 export function withoutMissing(rows: readonly PlanRow[], missing: TypedSection['missing']) {
   const obstacles = (['pillar', 'desk'] as const).flatMap(obstacle => {
     const left = new Set(

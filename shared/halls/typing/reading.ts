@@ -10,7 +10,7 @@ import { isPaired, mark } from './marking'
 import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
 import { isAmong, type ParsedRowDetails, type NumberSpan } from './rules'
 
-/** Why a line, or a part of it, was left out. `line` counts from 1; `what` is the words or the row concerned. */
+/** Why all or part of a line was skipped. `line` starts at 1; `what` is the affected words or row. */
 export interface LineProblem {
   line: number
   kind:
@@ -38,17 +38,17 @@ export interface LineProblem {
 }
 
 export interface TypedSection extends Pick<PlanSection, 'areaId' | 'name' | 'level' | 'door'> {
-  /** The line that begins it. */
+  /** The line on which it starts. */
   line: number
   side?: ParsedRowDetails['side']
-  /** The rows still have their missing seats, so that these keep their room. */
+  /** The rows still include their missing seats, to preserve the gaps. */
   rows: TypedRow[]
-  /** The ids of the missing seats, with what stands there. */
+  /** The ids of the missing seats, each with the obstacle in its place. */
   missing: Map<string, HallObstacle | undefined>
   zoneName?: string | undefined
 }
 
-/** What all lines say together, before anything has a position on the plan. */
+/** The combined result of all lines, before anything is positioned on the plan. */
 export interface TypedHall {
   sections: TypedSection[]
   standing: { name: string; capacity: number; door?: string | undefined; level?: string | undefined }[]
@@ -59,12 +59,12 @@ export interface TypedHall {
   problems: LineProblem[]
 }
 
-/** The names of a section and a standing area that were typed without one. */
+/** The default names for an unnamed section and standing area. */
 export type UsualNames = Record<'section' | 'standing', string>
 
 type TypingProblem = Omit<LineProblem, 'line'>
 
-/** A line draws its rows if they are new to the section, and marks their seats if they are there already. */
+/** A line creates its rows if they are new to the section, and marks their seats if they already exist. */
 export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHall {
   const hall: TypedHall = {
     sections: [],
@@ -137,7 +137,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     ]
     const isLeftOut = (row: TypedRow, { label }: PlanSeat) =>
       isAmong(absentFrom(row), label) || (!known && seats.length > 1 && !isAmong(seats, label))
-    // "F press, except 5" spares a seat; "F without 5" takes it out.
+    // "F press, except 5" leaves a seat unmarked; "F without 5" removes it.
     const missing = marksSome ? [] : rows.flatMap(row => row.seats.filter(seat => isLeftOut(row, seat)))
     for (const { seatId } of missing) into.missing.set(seatId, line.obstacle)
     const zoneName = line.zoneName ?? (known ? undefined : (into.zoneName ?? into.name))
@@ -219,11 +219,11 @@ const boxRows: [string, string] = [noRow, noRow]
 
 const hasRow = ({ rows }: TypedSection, label: string) => rows.some(row => row.label === label)
 
-/** Of a row that is drawn, `C 5 pillar` says what `C no seat 5 (pillar)` does. */
+/** For an existing row, `C 5 pillar` means the same as `C no seat 5 (pillar)`. */
 function withObstacleForSeats(line: TypedPlanLine): TypedPlanLine {
   const { seats, ...rest } = line
   if (!seats || !line.obstacle || changesSeats(line)) return line
-  // `C 1-4, 6-10 (pillar)` names the seats that stay.
+  // `C 1-4, 6-10 (pillar)` lists the seats that remain.
   if (seats.length > 1 && seats.some(({ last }) => last)) return line
   const phrases = [...line.phrases].map(
     ([topic, words]) => [topic === 'seats' ? 'withoutSeats' : topic, words] as const,
@@ -237,7 +237,7 @@ const noEffect = (phrases: readonly string[]): TypingProblem | undefined =>
 const isNamed = ({ scheme, seats }: TypedPlanLine, { label }: PlanSeat) =>
   scheme !== (Number(label) % 2 === 1 ? 'even' : 'odd') && (!seats || isAmong(seats, label))
 
-/** Whether the rows have seats of this span, and reach as far as it does. */
+/** Whether the rows have seats in this span and extend to its end. */
 function haveSeats(rows: readonly TypedRow[], span: NumberSpan): boolean {
   const some = (has: (label: string) => boolean) => rows.some(row => row.seats.some(seat => has(seat.label)))
   return (

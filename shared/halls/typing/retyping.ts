@@ -27,14 +27,14 @@ export function lineKeeper(vocabularies: readonly Vocabulary[], names: UsualName
   }
 
   return {
-    /** The typed lines, and the earlier ones of the plan's other areas. */
+    /** The typed lines, plus the earlier lines for the plan's other areas. */
     completed(earlier: string, typed: string, plan: HallPlan): string {
       const kept = stillDrawn(earlier, plan)
       const retyped = byArea(typed)
       if (kept.every(([name]) => retyped.has(name))) return typed
       return [...new Map([...kept, ...retyped]).values()].flat().join('\n')
     },
-    /** The folded names of the plan's areas whose lines are as they were. */
+    /** The folded names of the plan's areas whose lines are unchanged. */
     unchanged(earlier: string, typed: string, plan: HallPlan): Set<string> {
       const retyped = byArea(typed)
       const textOf = (lines: string[] = []) => lines.map(line => line.trim()).join('\n')

@@ -10,9 +10,9 @@ export interface TypedRow extends PlanRow {
   isAfterGap: boolean
 }
 
-/** In seat widths: from seat to seat, what an aisle adds to that, and from row to row. */
+/** In seat widths: the seat spacing, the extra width of an aisle, and the row spacing. */
 const step = { seat: 1.05, aisle: 1.3, row: 1.3 }
-/** The most rows that one line draws, and the most seats of each. */
+/** The maximum number of rows per line, and of seats per row. */
 export const typedAtMost = { rows: 500, seats: 1_000 }
 
 /** The labels from `first` to `last`; undefined if `last` does not come after `first`. */
@@ -26,8 +26,8 @@ export function labelsFrom([first, last]: [string, string], without: string[]): 
 }
 
 /**
- * The whole row of which `1-4, 6-24` names the seats that are there.
- * @returns undefined if the numbers do not run one way, or leave most of the row empty
+ * The full span of a row whose existing seats are listed, as in `1-4, 6-24`.
+ * @returns undefined if the numbers do not run in one direction, or leave most of the row empty
  */
 export function wholeOf(spans: readonly NumberSpan[]): NumberSpan | undefined {
   if (spans.length < 2) return spans[0]
@@ -62,7 +62,7 @@ export function seatsFrom(named: NumberSpan, { aisles, ...numbering }: ParsedRow
   return seatLabels(blocks, { scheme, first, isFromRight }).map((label, n) => ({ label, x: xOf(n) - middle }))
 }
 
-/** Puts rows one behind the other, from `y` = 0 on. Curved rows are arcs around one point on the stage's side. */
+/** Places rows one behind the other, starting at `y` = 0. Curved rows are arcs around one point on the stage side. */
 export function laidOut(rows: readonly TypedRow[]): PlanRow[] {
   const reach = (row: TypedRow) => Math.max(...row.seats.map(({ x }) => Math.abs(x)))
   const firstRadius = Math.max(14, ...rows.filter(row => row.isCurved).map(row => reach(row) * 2.2))

@@ -4,7 +4,7 @@ import type { HallObstacle } from '../obstacles'
 import type { PlanSeat } from '../plan'
 import { holdKinds } from '../venue'
 
-/** The phrases that a language has for each thing that can be typed, separated by `|`. */
+/** A language's phrases for each concept that can be typed, separated by `|`. */
 export type Vocabulary = Catalogue['typingText']['word']
 
 /** `5`, or `5-8`. */
@@ -13,21 +13,21 @@ export interface NumberSpan {
   last?: number
 }
 
-/** What the phrases of a line say, by topic. */
+/** The values parsed from a line's phrases, by topic. */
 export interface ParsedRowDetails extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
   /** A single number is a count if the rows are new. */
   seats?: NumberSpan[]
   withoutSeats?: NumberSpan[]
   withoutRows?: string[]
-  /** Seats to leave out that name their row, as `A1` does. */
+  /** Seats to leave out that include their row, such as `A1`. */
   withoutNamed?: (NumberSpan & { row: string })[]
   /** Numbers to leave out, which may be rows or seats. */
   without?: NumberSpan[]
-  /** What stands where seats are missing. */
+  /** The obstacle in place of the missing seats. */
   obstacle?: HallObstacle
   scheme?: Numbering['scheme']
   isFromRight?: true
-  /** After how many seats from the left there is an aisle. */
+  /** The aisle positions, in seats from the left. */
   aisles?: number[] | 'middle'
   /** An aisle across the hall, behind the rows so far. */
   isGap?: true
@@ -39,7 +39,7 @@ export interface ParsedRowDetails extends Pick<Partial<PlanSeat>, 'door' | 'grad
   special?: Pick<PlanSeat, 'kind' | 'viewNote'>
   hasCompanions?: true
   hasSeveralDoors?: true
-  /** The end of a zone's or a tier's name, if it has a meaning of its own. */
+  /** The end of a zone or tier name, if it could also be read as a mark. */
   markInName?: string
 }
 export type RowDetailName = keyof ParsedRowDetails
@@ -47,9 +47,9 @@ export type RowDetailName = keyof ParsedRowDetails
 type TypingRule = [pattern: string, says: (text: string) => ParsedRowDetails]
 
 /**
- * The first rule that fits is taken, so longer phrases come first. A line that begins with an `inner` phrase, such as
- * `Left Circle`, names a section.
- * @param any gives the pattern for the phrases of one thing
+ * The first matching rule wins, so longer phrases come first. A line that begins with an `inner` phrase, such as `Left
+ * Circle`, names a section.
+ * @param any returns the pattern for one concept's phrases
  */
 export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'opening' | 'inner', TypingRule[]> {
   const and = `\\s*[,+&/]\\s*|\\s+${any('and')}\\s+`

@@ -1,7 +1,7 @@
 import { holdKinds } from '../venue'
 import type { Vocabulary } from './rules'
 
-/** Rewrites short forms as the plain lines that they stand for. `rows` and `seats` give undefined for any other text. */
+/** Expands shorthand into plain lines. `rows` and `seats` return undefined for any other text. */
 export function shorthandOf(any: (name: keyof Vocabulary) => string) {
   const and = `(?:\\s*[,;&+]\\s*|\\s+${any('and')}\\s+)`
   const itemsOf = (list: string) => list.split(new RegExp(and, 'iu'))
@@ -29,7 +29,7 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
   const marks = (['wheelchair', 'restrictedView', 'removable', ...holdKinds] as const).map(any).join('|')
   const markFirst = new RegExp(`^(${marks})\\s*:\\s*(\\S.*)$`, 'iu')
   return {
-    /** `House seats: B 1-4` names no section. Any other text stays as it is. */
+    /** In `House seats: B 1-4`, the prefix is not a section name. Any other text is unchanged. */
     markLast: (text: string): string => text.replace(markFirst, '$2 $1'),
     /** `A 10, B 12 curved`, `A and C zone Front` and `10 rows of 14` */
     rows(text: string): string[] | undefined {

@@ -83,7 +83,7 @@ it('names sections and leaves rows out', () => {
   ])
 })
 
-it('marks the seats of rows that are drawn', () => {
+it('marks seats in existing rows', () => {
   const { plan, problems } = type(
     'A-B 1-6\nA 1, 3 press\nA 5-6 restricted view: a pillar, zone Cheap seats\nB 6 wheelchair with a companion\nB 1-4 odd removable grade 1',
   )
@@ -105,7 +105,7 @@ it('marks the seats of rows that are drawn', () => {
 })
 
 it.each([english, german])(
-  'understands its own examples, which make a plan without a fault',
+  'parses its own examples into a valid plan',
   ({ examples }) => {
     const { plan, problems } = type(examples.map(([line]) => line).join('\n'))
     expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 299 + 4 + 4 + 240 + 60 + 80])
@@ -162,7 +162,7 @@ it.each([
   ['A 4\nA zone Top except A1', 'mark-in-name', 4],
   ['F 1-10 zone Rear without 5', 'mark-in-name', 0],
   ['Floor: 0 standing', 'too-many', 0],
-])('says what is wrong with “%s”, and draws the rest', (text, kind, places) => {
+])('reports the problem with “%s”, and draws the rest', (text, kind, places) => {
   const { plan, problems } = type(text)
   expect([problems.map(one => [one.line, one.kind]), placesOf(plan)]).toEqual([
     [[text.split('\n').length, kind]],
@@ -185,7 +185,7 @@ it.each([
 })
 
 it.each(['A2 and A5 companion', 'A1, A6 with a companion'])(
-  'pairs the places of an earlier line by “%s”',
+  'pairs the spaces from an earlier line using “%s”',
   line => {
     const { plan, problems } = type(`A 1-6\nA1 and A6 wheelchair\n${line}`)
     const seats = seatsOf(plan)
@@ -196,7 +196,7 @@ it.each(['A2 and A5 companion', 'A1, A6 with a companion'])(
   },
 )
 
-it('spares or leaves out seats that name their row', () => {
+it('skips or removes seats that are given with their row', () => {
   const zoned = type('A-C 1-3\nA-C zone Front, except A1 and C2-3')
   const front = zoned.plan.zones.find(({ name }) => name === 'Front')?.zoneId
   const spared = [...seatsIn(zoned.plan)].filter(({ seat }) => seat.zone !== front)
@@ -209,14 +209,14 @@ it('spares or leaves out seats that name their row', () => {
   expect(type('A-B 1-4 without D2').problems).toEqual([{ line: 1, kind: 'no-effect', what: 'D2' }])
 })
 
-it('takes a door from the brackets after a section’s name, and leaves other brackets in it', () => {
+it('reads a door from the brackets after a section’s name, and keeps other brackets in the name', () => {
   expect(type('Circle (door 3):\nA 4\nSlips (north): A 2')).toMatchObject({
     problems: [],
     plan: { sections: [{ name: 'Circle', door: '3' }, { name: 'Slips (north)' }] },
   })
 })
 
-it('takes a zone’s name in quotation marks as it is', () => {
+it('takes a quoted zone name literally', () => {
   const { plan, problems } = type('A 2 zone "Circle restricted view"\nB 2 zone Restricted view')
   expect([problems, plan.zones.map(({ name }) => name)]).toEqual([
     [],
@@ -224,7 +224,7 @@ it('takes a zone’s name in quotation marks as it is', () => {
   ])
 })
 
-it('sets boxes beside the stalls, one behind the other', () => {
+it('places boxes beside the stalls, one behind the other', () => {
   const { plan, problems } = type(
     'A-F 1-10\nBox A: left\n4 chairs\nBox B: right\n4 chairs\nBox C: 2 seats, left',
   )
@@ -243,7 +243,7 @@ it('sets boxes beside the stalls, one behind the other', () => {
   expect([problems, problemsOf(plan)]).toEqual([[], []])
 })
 
-it('draws each pillar and the sound desk once, also when the section is typed again', () => {
+it('draws each pillar and the sound desk once, even when the section is retyped', () => {
   const lines = 'A-F 1-12\nB no seats 2 and 11 (pillars)\nE-F without 5-8 (sound desk)'
   const { plan } = type(lines, type(lines).plan)
   expect(plan.fixtures.map(({ label }) => label)).toEqual(['Stage', 'Pillar', 'Pillar', 'Sound desk'])
@@ -256,7 +256,7 @@ it('draws a hall without a stage, one seat, and a curved row of 400', () => {
   expect(drawn(plan, 1)).not.toContain('|')
 })
 
-it('keeps the ids and the place of a section that is typed again, and leaves the others alone', () => {
+it('keeps the ids and position of a retyped section, and leaves the others alone', () => {
   const before = type('Stalls: A-B 1-4\nBalcony: A 1-2').plan
   const { plan } = type('stalls: A-B 1-6', before)
   const idsOf = (of: HallPlan) => of.sections[0]?.rows[1]?.seats.map(({ seatId }) => seatId) ?? []
@@ -270,7 +270,7 @@ it('keeps the ids and the place of a section that is typed again, and leaves the
   expect(problemsOf(plan)).toEqual([])
 })
 
-it('makes a plan that can be stored from whatever is typed', () => {
+it('produces a storable plan from any input', () => {
   const word = fc.oneof(
     fc.constantFrom(...Object.values(english.word).flatMap(phrases => phrases.split('|'))),
     fc.constantFrom('A', 'A-C', 'B', '1-4', '0', '7', '3-1', ',', ':', '\n', '\nA ', '\nB-D 5 ', '('),
@@ -309,14 +309,14 @@ it.each([
   expect([type(short).problems, seats(short)]).toEqual([[], seats(plain)])
 })
 
-it('counts the seats that typing a section again removes', () => {
+it('counts the seats removed by retyping a section', () => {
   const { plan } = type('A-E 10\nCircle: A 8')
   expect(seatsLost(plan, type('Stalls:\nE 1-2 house seats\nCircle: A 9', plan).plan)).toEqual([
     { name: 'Stalls', count: 48 },
   ])
 })
 
-it('keeps the lines of the areas that are still drawn and not typed again', () => {
+it('keeps the lines of areas that still exist and were not retyped', () => {
   const keep = lineKeeper([english.word], english.usual).completed
   const earlier = 'Circle:\nA 8\nGallery: 80 standing\nStalls: A-E 10'
   const { plan } = type(earlier)
@@ -332,13 +332,13 @@ it.each([
   ['Reihe 1: 10 Plätze', 'Stalls 1'],
   ['A to B: 4', 'Stalls A,B'],
   ['A: 1-2 10 seats', 'A 1,2'],
-])('tells a row from a section before the colon of %j', (text, read) => {
+])('distinguishes a row from a section before the colon in %j', (text, read) => {
   const { plan, problems } = type(text)
   const sections = plan.sections.map(({ name, rows }) => `${name} ${rows.map(row => row.label)}`)
   expect([sections, problems]).toEqual([[read], []])
 })
 
-it('leaves a section alone while its lines are unchanged, and else counts the marks that go', () => {
+it('leaves a section alone if its lines are unchanged, and otherwise counts the lost marks', () => {
   const { unchanged } = lineKeeper([english.word], english.usual)
   const marked = type('A 6\nA 1-4 restricted view\nCircle: A 8').plan
   const retyped = (lines: string) => typer(lines, marked, unchanged('A 6\nCircle: A 8', lines, marked)).plan

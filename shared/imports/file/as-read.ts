@@ -15,7 +15,7 @@ import type { Rejection } from './rejection'
 import { performanceOf, placeText } from './tickets/names'
 import { dated } from './tickets/performances'
 
-/* How the page and the command word a trial. */
+/* The wording of an import preview, shared by the page and the command. */
 
 type ImportTexts = Catalogue['importsText']
 type MoneyFormatter = (minor: number, currency: string) => string
@@ -23,7 +23,7 @@ type MoneyFormatter = (minor: number, currency: string) => string
 const firstOf = (all: readonly string[], most = 12) =>
   [...all.slice(0, most), ...(all.length > most ? ['…'] : [])].join(', ')
 
-/** Each entry in one line, as it was understood. */
+/** One line per entry, showing how it was interpreted. */
 export function linesOf(found: ImportEntries, venue: VenueTerms, words: ImportTexts, money: MoneyFormatter): string[] {
   const { timeZone, currency } = venue
   const at = (instant: string) => localAt(Date.parse(instant), timeZone).replace('T', ' ')
@@ -116,7 +116,7 @@ const pricesOf = (
   ),
 ]
 
-/** Where several prices share one sum, each has its share. */
+/** If several prices share one total, each is shown with its share. */
 function priceNamesOf(
   { tickets, priceName: ofRow, isSumShared, currency }: ImportEntry<'tickets'>,
   money: MoneyFormatter,
@@ -137,7 +137,7 @@ interface ListImportPreview {
   money: MoneyFormatter
 }
 
-/** The first entries of one fate. Below each stands what the venue has now, if that reads differently. */
+/** The first entries with a given outcome. Each is followed by the venue's current data, if that differs. */
 export function linesWith(fate: ImportOutcome, { found, verdicts, venue, words, money }: ListImportPreview): string[] {
   const here = new Map(verdicts.here.map(record => [record.n, record]))
   const lineOf = (entry: ImportEntry) =>
@@ -177,7 +177,7 @@ export function linesWith(fate: ImportOutcome, { found, verdicts, venue, words, 
     })
 }
 
-/** A line does not show these. */
+/** The fields that a line does not show. */
 const unshownFields = [
   'oldId',
   'language',
@@ -196,13 +196,13 @@ function differingFields(said: ImportEntry, had: ImportEntry) {
   return unshownFields.filter(field => one?.[field] !== undefined && one[field] !== other?.[field])
 }
 
-/** The purposes for which the venue keeps its own answer, against the file's. */
+/** The purposes for which the venue's stored consent overrides the file's. */
 function outweighed(said: ImportEntry, kept: ImportEntry) {
   const [theirs, ours] = [said, kept].map(entry => ('consents' in entry ? entry.consents : undefined))
   return purposes.filter(purpose => theirs?.[purpose] && theirs[purpose].isGiven !== ours?.[purpose]?.isGiven)
 }
 
-/** What the names of a file's prices stand for. Empty if they are the venue's. */
+/** How the file's price names were mapped. Empty if they match the venue's. */
 export function takenAsText({ takenAs }: Verdicts, words: ImportTexts): string {
   const pairs = Object.entries(takenAs).map(pair => pair.join(' → '))
   return pairs.length > 0 ? words.takenAs(firstOf(pairs, 40)) : ''
@@ -216,7 +216,7 @@ export function answerText({ id, labels }: ImportQuestion, answer: string, words
 export const rejectionText = ({ reason, value, buyers = ['', ''] }: Rejection, words: ImportTexts): string =>
   words.rejected[reason](value, buyers[0] || words.nobody, buyers[1] || words.nobody)
 
-/** The proof as a table under its headings. */
+/** The verification figures as a table with headings. */
 export function proofTable(
   rows: readonly ImportCheckRow[],
   words: Pick<Catalogue['exportText'], 'proof'>,

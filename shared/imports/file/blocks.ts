@@ -1,8 +1,8 @@
 import type { SheetLine } from '../../files/sheet'
 
 /**
- * A report repeats its headings on each page, and a sheet may have a block with headings of its own for each show. This
- * gives all headings once, and each cell under its own.
+ * A report repeats its headings on each page, and a sheet may have a separate block of headings for each show. This
+ * merges all headings and aligns each cell with its own.
  */
 export function underAllHeadings(
   first: readonly string[],
@@ -39,7 +39,7 @@ export function underAllHeadings(
   const rows = placed.map(({ line, columns: own }) => {
     if (isPlain(own)) return line
     const cells: string[] = []
-    // Cells beyond a block's headings stay beyond all.
+    // Cells beyond a block's headings stay beyond the merged headings.
     for (const [n, cell] of line.cells.entries()) cells[own[n] ?? headings.length + n - own.length] = cell
     return { ...line, cells: Array.from(cells, cell => cell ?? '') }
   })
@@ -53,7 +53,7 @@ interface SheetBlocks {
 }
 
 /**
- * To save paper, a sheet may have two or three lists with the same headings side by side. This gives them one below the other,
+ * To save paper, a sheet may have two or three lists with the same headings side by side. This stacks them vertically,
  * each under its own titles.
  */
 export function oneBelowTheOther({ headings, titles, rows }: SheetBlocks): SheetBlocks {
@@ -70,7 +70,7 @@ export function oneBelowTheOther({ headings, titles, rows }: SheetBlocks): Sheet
       titles: partOf(titles, 0),
       rows: starts.flatMap((_, n) => partOf(n === 0 ? rows : [...titles, ...rows], n)),
     }
-  // A title further down is for all lists, so they are read row by row.
+  // A title further down applies to all the lists, so they are read row by row.
   return {
     headings: cellsOf(headings, 0),
     titles,

@@ -17,7 +17,7 @@ it.each([
   expect([seats, asked['unread-columns']]).toEqual([['Circle A 3'], undefined])
 })
 
-it('takes a column only if its cells fit', () => {
+it('matches a column only if its cells fit the field', () => {
   const lines = ['Order,Event,Seat,Price,Method,Ticket ref', 'K1,Salt Road,F1,18,Collect,see note']
   expect(read(lines)).toMatchObject({ entries: [{ state: 'paid', tickets: [{ code: undefined }] }] })
 })
@@ -34,13 +34,13 @@ it.each(['Face value,Price paid', 'List price,Sold price', 'Price,Charged'])(
   },
 )
 
-it('asks about a row that holds seats for the venue', () => {
+it('asks about a row that holds house seats', () => {
   expect(read(['Event,Seat,Name,Price', 'Salt Road,F1,House seats,0']).asked['status:house-seats']).toBe(
     'open',
   )
 })
 
-it('reads consents under any wording, each with the row’s one date and source', () => {
+it('reads consents in any wording, each with the row’s date and source', () => {
   const file =
     'Name,Happy to be emailed?,Happy to get post?,Email on file,Date asked,How asked\nAnn Lee,No,Yes,Yes,13.02.2024,Form\n'
   const asked = { at: '2024-02-12T23:00:00.000Z', source: 'Form' }
@@ -49,7 +49,7 @@ it('reads consents under any wording, each with the row’s one date and source'
   ])
 })
 
-it('takes no empty date for a yes, and no year for a day', () => {
+it('does not treat an empty date as consent, or a year as a date', () => {
   expect(readList('Name,Email,Consent date\nAnn Lee,a@example.org,\n').entries).toMatchObject([
     { consents: undefined },
   ])
@@ -63,7 +63,7 @@ it('takes no empty date for a yes, and no year for a day', () => {
   expect(asked['no-day']).toBeDefined()
 })
 
-it('counts a card’s months from its day of issue', () => {
+it('counts a card’s validity in months from its issue date', () => {
   const { entries, reasons } = readList(
     'Token no,Sold on,Worth,Valid for\nT1,31.08.2026,25,6 months\nT2,,25,1 year\n',
   )
@@ -73,7 +73,7 @@ it('counts a card’s months from its day of issue', () => {
   ])
 })
 
-it('takes a programme with seats and concessions for one, and a shared number for no performance’s', () => {
+it('recognises a programme with seats and concessions, and does not use a shared number as a performance id', () => {
   const rows = ['E1,Lear,Fri 05/03/2027,19:30,60,18,14', 'E1,Lear,Sat 06/03/2027,8pm till late,60,18,14']
   const { entries, asked } = readList(
     ['Event code,Title,Date,Time,Seats,Std price,Concession', ...rows].join('\n'),
@@ -85,7 +85,7 @@ it('takes a programme with seats and concessions for one, and a shared number fo
   expect(asked['date-order'], 'the weekdays settle it').toBeUndefined()
 })
 
-it('finds the headings above a row that has more of their words', () => {
+it('finds the header row above a row that contains more heading words', () => {
   const { entries } = read(
     ['Ref,What,Where,Whose', 'K1,Ticket,Adult,Paid,Customer,18.00'].map(
       (line, n) => line + (n ? ',F1,Salt Road' : ',Who,How much,Seat,Show'),
@@ -107,7 +107,7 @@ it.each([
   ['Cash,Card', '10,30', '10,'],
   ['Deposit,Balance paid', '10,30', '10,'],
   ['Deposit,Paid in full?', '10,Y', '10,N'],
-])('reads the payments under %s, and a seat in each column', (headings, whole, part) => {
+])('reads the payments under %s, and one seat per column', (headings, whole, part) => {
   const { entries, seats } = read([
     `Order,Show,Seat 1,Seat 2,Total,${headings}`,
     `K1,Gala,F1,F2,40,${whole}`,
@@ -119,13 +119,13 @@ it.each([
   ])
 })
 
-it('shows a sum that its prices do not explain', () => {
+it('reports a total that does not match its prices', () => {
   expect(read(['Order,Show,Seats,Price,Total', 'K1,Salt Road,F1-3,20,600']).asked).toHaveProperty(
     'other-total',
   )
 })
 
-it('reads a run between two columns, on the days of a third', () => {
+it('reads a run’s first and last dates from two columns, and its weekdays from a third', () => {
   const { entries } = readList('Show,Opens,Closes,Time,Days\nLear,05.03.2027,09.03.2027,19:30,Tue-Sat\n')
   expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 10))).toEqual(['05', '06', '09'])
 })
@@ -135,7 +135,7 @@ it('asks about a customer’s unusual state beside a yes', () => {
   expect(asked).toEqual({ 'customer-status:removed': 'open' })
 })
 
-it('reads each block of a sheet by its own headings', () => {
+it('reads each block of a sheet using its own headings', () => {
   const { entries, reasons } = read([
     'The Salt Road',
     'Name,Seats,Adults €20,Concs €16',
@@ -158,6 +158,6 @@ it('reads each block of a sheet by its own headings', () => {
 it.each([
   [['Salt Road - Saturday 27 March evening', 'Name,Seats,Total', 'Al Bo,F1,20']],
   [['Name,Show,Date,Seats', 'Al Bo,Salt Road,Sat 27 Mar (eve),F1']],
-])('finds a performance by its day and a word for its time', lines => {
+])('finds a performance by its date and a word for the time of day', lines => {
   expect(read(lines).entries).toMatchObject([{ performance: 'play' }])
 })

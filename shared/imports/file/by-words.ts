@@ -5,26 +5,26 @@ import { isDate, isMonth, isPeriod, isWeekday, lastDayOf } from './dates'
 import { dateParts, type ImportField, paymentParts } from './fields'
 import { isPlainWay, stateIn } from './tickets/state'
 
-/* No list of whole headings is complete. So a field that the match still lacks is sought by a heading's words and its cells. */
+/* No list of headings can be complete, so unmatched fields are detected from the words in a heading and the cells below it. */
 
 interface Sign<K extends ImportKind> {
   field: ImportField<K>
-  /** The field is sought only if no column is one of these. Otherwise, only if none is the field itself. */
+  /** Look for the field only if no column matches one of these. Defaults to the field itself. */
   unless?: ImportField<K>[]
-  /** It is sought only beside this one. */
+  /** Look for the field only if this other field is present. */
   beside?: ImportField<K>
-  /** That one must be the next column, or the one before. */
+  /** The `beside` field must be in an adjacent column. */
   isAdjacent?: true
   has: RegExp
   hasNot?: RegExp
-  /** Most cells of the column fit this. */
+  /** Most cells in the column must pass this test. */
   fits(cell: string): unknown
 }
 
 const isPrice = (cell: string) => isSum(cell) || (!/\d/.test(cell) && minorIn(cell, 'EUR') === 0)
 const isName = (cell: string) => /^\p{L}[\p{L}'’.,&/() -]+$/u.test(cell) && !flagIn(cell)
 const isCode = (cell: string) => /^\S*\d\S*$/.test(cell) && !isDay(cell) && !/[.,]\d\d$/.test(cell)
-/** Under `Card` or `Cheque`, four digits or more are its number. */
+/** Under `Card` or `Cheque`, four or more digits are a card or cheque number. */
 const isPayment = (cell: string) => isSum(cell) && !/\d{4}/.test(cell)
 const isCount = (cell: string) => /^\d{1,3}$/.test(cell)
 const isShort = (cell: string) => cell.length <= 30
@@ -53,7 +53,7 @@ const datePart: Sign<'events'> & Sign<'tickets'> = {
   fits: cell => isWeekday(cell) || isMonth(cell),
 }
 
-/** A column gets the first field that it fits. */
+/** A column gets the first field that matches. */
 const signs: { [K in ImportKind]: Sign<K>[] } = {
   customers: [
     {
@@ -235,8 +235,8 @@ const signs: { [K in ImportKind]: Sign<K>[] } = {
 }
 
 /**
- * Gives columns without a field the one that their words and their cells show. It changes `match`.
- * @param named the field of a heading. A column that has lost it does not get it again
+ * Assigns fields to unmatched columns based on their heading words and cells. Mutates `match`.
+ * @param named returns a heading's default field. A column whose default was removed does not get it back
  */
 export function matchByWords(
   table: ColumnSamples,

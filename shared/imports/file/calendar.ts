@@ -3,7 +3,7 @@ import { isTimeZone, localAt } from '../../base/local-time'
 import { newSheet, type Sheet } from '../../files/sheet'
 import { UnreadableFile } from '../../files/unreadable'
 
-/** An event that repeats without an end gives so many dates. */
+/** The number of dates generated for an event that repeats indefinitely. */
 const repeatsAtMost = 366
 
 const headings = ['ID', 'Event', 'Start', 'End', 'Location', 'Description', 'Type', 'Status']
@@ -21,7 +21,7 @@ export function calendarSheet(text: string): Sheet {
       for (const part of parts)
         if (part === first || (exceptions.includes(part) && uidOf(part) === uidOf(first)))
           toClockOf(first, part)
-      // The library takes the start for a date only beside a rule.
+      // The library includes the start as an occurrence only if there is a recurrence rule.
       if (first.hasProperty('rdate') && !first.hasProperty('rrule'))
         first.addPropertyWithValue('rrule', ICAL.Recur.fromString('FREQ=DAILY;COUNT=1'))
     }
@@ -37,7 +37,10 @@ export function calendarSheet(text: string): Sheet {
   return sheet
 }
 
-/** A calendar may name a zone without describing it. The library then compares times by their digits, so those in UTC get that zone's. */
+/**
+ * A calendar may name a time zone without defining it. The library then compares wall-clock times, so UTC times are
+ * converted to that zone.
+ */
 function toClockOf(first: ICAL.Component, part: ICAL.Component): void {
   const start = first.getFirstProperty('dtstart')
   const zone = String(start?.getParameter('tzid') ?? '')
@@ -62,7 +65,7 @@ function rowsOf(event: ICAL.Event): string[][] {
   const dates = event.iterator()
   for (let date = dates.next(); date && rows.length < repeatsAtMost; date = dates.next()) {
     const { item, startDate, endDate } = event.getOccurrenceDetails(date)
-    // The start may stand among the further dates too.
+    // The start may also be listed among the additional dates.
     const id = `${event.uid} ${date}`
     if (rows.at(-1)?.[0] !== id) rows.push(rowOf(id, item, startDate, endDate))
   }
@@ -75,7 +78,7 @@ function rowOf(id: string | null, event: ICAL.Event, start: ICAL.Time, end: ICAL
   const written = (time: ICAL.Time) => {
     if (time.isDate) return String(time)
     if (time.zone.tzid !== 'floating') return time.toJSDate().toISOString()
-    // A zone that is neither described nor known stays in the text, which is then rejected.
+    // An undefined, unknown time zone is left in the text, so that the value is rejected.
     return zone ? `${time}${isTimeZone(zone) ? `[${zone}]` : ` ${zone}`}` : String(time)
   }
   const more = ['categories', 'status'].map(name => component.getFirstPropertyValue(name))

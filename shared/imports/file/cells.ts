@@ -3,7 +3,7 @@ import { joined } from '../../base/folded'
 import { typedMinor } from '../../base/money'
 import { isDate } from './dates'
 
-/* What the text of one cell says. Dates have a file of their own. */
+/* Parsers for the text of one cell. Dates are handled in a separate file. */
 
 const yes = /^(y(es)?|t(rue)?|1|x|ja?|wahr|on|subscribed|optedin|optin|ok|agreed|given|granted|consented)$/
 const no = /^(no?|f(alse)?|0|nein|falsch|off|unsubscribed|optedout|optout|declined|refused|withdrawn)$/
@@ -11,7 +11,7 @@ const noAnswer = /^(|unknown|notasked|notset|unbekannt)$/
 const tick = /^[✓✔☑✅√]/
 const signs: Record<string, string> = { '€': 'EUR', '£': 'GBP' }
 
-/** Whoever has written this was not sure, so its words settle nothing. */
+/** A question mark means that the author was unsure, so the text is inconclusive. */
 export const isQueried = (cell = ''): boolean => /\p{L}.*\?|\?.*\p{L}/u.test(cell)
 
 const nothing = /^(0+|not(yet)?|none|nil|never)$/
@@ -30,26 +30,26 @@ export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
 export const isMark = (cell: string) =>
   ![no, nothing].some(pattern => pattern.test(joined(cell))) && !/^[☐?✗✘]/.test(cell)
 
-/** The currency that a cell names by its sign or its code. Other words of three letters, such as `TBC`, name none. */
+/** The currency given by a symbol or code in a cell. Other three-letter words, such as `TBC`, are ignored. */
 export function currencyIn(cell: string): string | undefined {
   const [named = ''] = /[€£]|\b[A-Z]{3}\b|^[a-z]{3}$/.exec(cell) ?? []
   return currencyCodes.find(code => code === (signs[named] ?? named.toUpperCase()))
 }
 
-/** `8.1E+17`, or more digits than a spreadsheet keeps, with zeros in place of the rest. */
+/** Whether a spreadsheet has corrupted a long number: `8.1E+17`, or trailing digits replaced with zeros. */
 export const isSpoiled = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$|^[1-9]\d{14}0{3,}$/i.test(cell)
 
-/** An accountant puts a sum below zero in brackets. */
+/** Accountants write negative amounts in brackets. */
 export const withoutMinus = (cell: string): string =>
   cell.replace(/^(\D{0,4})[-−](?=\D{0,4}\d)/, '$1').replace(/^\((.*\d.*)\)$/, '$1')
 
-/** The tickets of a cell such as `2 x Adult, 1 x Under 16`, by their prices. None for any other text. */
+/** The tickets in a cell such as `2 x Adult, 1 x Under 16`, by price. Empty for any other text. */
 export function partyIn(cell = ''): { priceName: string; count: number }[] {
   if (!/\d/.test(cell)) return []
   // In `Child (7), Child (9)`, the numbers are ages.
   if (/(\b\p{L}+ \()\d+\).*\1\d/iu.test(cell)) return []
   const listed = cell.replace(/(?<=[\p{L}\d)]) \/ /gu, ', ').replace(/ \((free)\)/gi, ' $1')
-  // In a list of several, the number may follow its price: `Adult x2`, `Adult (2)` or `Adult: 2`.
+  // In a list, the quantity may follow the price name: `Adult x2`, `Adult (2)` or `Adult: 2`.
   const parts = listed
     .replace(
       /(?<=^|[,;+&] ?)(\p{L}{2}[\p{L} ]*?)(?: ?[x×:] ?| \((?=\d+\)))(\d+)\)?(?=$| ?[,;+&])/gu,
@@ -67,7 +67,7 @@ export function partyIn(cell = ''): { priceName: string; count: number }[] {
     : []
 }
 
-/** Also `12,-`, `£1,000`, `free`, and the `12.5000` of a database. */
+/** Also accepts `12,-`, `£1,000`, `free`, and a database's `12.5000`. */
 export const minorIn = (cell: string, currency: string): number | undefined =>
   /^([€£$] ?[-–]|free|foc|nil|no charge|comp(limentary)?|(eintritt )?frei(karte)?|free entry|gratis|kostenlos)$/i.test(
     cell,
@@ -75,12 +75,12 @@ export const minorIn = (cell: string, currency: string): number | undefined =>
     ? 0
     : typedMinor(cell.replace(/(?<=^[€£$] ?\d{1,3}),(?=\d{3}$)|[.,][-–]+|(?<=[.,]\d\d)00+$/, ''), currency)
 
-/** Whether a mark under `Cancelled` says so beyond doubt, unlike `1 of 4` or `reinstated`. */
+/** Whether a value under `Cancelled` clearly means cancelled, unlike `1 of 4` or `reinstated`. */
 export const isCancellation = (cell: string): boolean =>
   !isQueried(cell) &&
   (flagIn(cell) === 'yes' || isDate(cell) || ended.test(joined(cell.replace(/[\d./-]{5,}/, ''))))
 
-/** A discount in words, such as `Free` or `half price`, as its percentage. Any other stays as it is. */
+/** Converts a discount in words, such as `Free` or `half price`, to a percentage. Other text is unchanged. */
 export const inFigures = (cell: string): string =>
   cell
     .replace(/^(free|foc|comp(limentary)?|gratis|frei(karte)?)$/i, '100%')

@@ -9,8 +9,8 @@ type ImportedDate = ImportEntry<'events'>
 type NamedDate = Pick<ImportedDate, 'name' | 'start'>
 
 /**
- * Without an id, only the manager knows whether a performance that the venue lacks is one of the venue's with another
- * name, time or day. If she says so, the entry gets that one's `eventId`.
+ * Without an id, only the manager can tell whether a new performance is really an existing one with a different name,
+ * time or date. If they confirm it, the entry gets the existing `eventId`.
  */
 export function askAboutChanges(entries: readonly ImportedDate[], reading: Reading): void {
   const { performances, layouts, timeZone, nowMs } = reading.venue
@@ -21,7 +21,7 @@ export function askAboutChanges(entries: readonly ImportedDate[], reading: Readi
   const unlisted = performances.filter(performance => !listed.has(keyOf(performance)))
   let added = entries.filter(entry => !entry.oldId && !entry.isCancelled && !had.has(keyOf(entry)))
 
-  /** Pairs each added performance with one that the file lacks. */
+  /** Pairs each new performance with one that is missing from the file. */
   function pair(
     id: 'other-name' | 'other-time' | 'other-day',
     fits: (entry: ImportedDate, own: VenuePerformance) => boolean,
@@ -34,7 +34,7 @@ export function askAboutChanges(entries: readonly ImportedDate[], reading: Readi
         id === 'other-name'
           ? `${other.name} → ${entry.name}, ${when(entry)}`
           : `${entry.name}, ${when(other)} → ${when(entry)}`
-      // An event with one date is more likely to have moved than to have got a second.
+      // An event with one date is more likely to have moved than to have gained a second date.
       const isOnly = performances.filter(performance => performance.name === other.name).length === 1
       if (reading.askAbout(id, example, isOnly ? { isInDoubt: true } : {}).answer === 'moved')
         entry.eventId = other.eventId

@@ -7,11 +7,11 @@ import type { Row } from './row'
 
 export const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
 
-/** The last minute of the day, of a month such as `12/27`, or of a year. A second column may have extended it. */
+/** The expiry: the last minute of a day, of a month such as `12/27`, or of a year. A second column may extend it. */
 export function endOf(row: Row<'gift-cards'> | Row<'vouchers'>, reading: Reading): string | undefined {
   const cells = row.all('until').map(cell => cell.replace(/^(?:end (?:of )?|ende )?(20\d\d)$/i, '$1-12-31'))
   if (cells.some(cell => noEnd.test(joined(cell)))) return undefined
-  // `01/12` is a day without its year, and no month of 2012.
+  // `01/12` is a date without a year, not January 2012.
   const unclear = cells.find(cell => /^\d\d?\/(0\d|1[0-2])$/.test(cell))
   if (unclear) throw new Rejection('date', unclear)
   function dayOfIssue() {

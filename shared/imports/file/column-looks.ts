@@ -3,9 +3,9 @@ import type { SheetLine } from '../../files/sheet'
 import { dayIn, isDate, timeIn } from './dates'
 import type { ImportField } from './fields'
 
-/* What a column's heading and its cells look like. */
+/* Heuristics for a column's heading and cells. */
 
-/** The field of each column; an empty text for one that is not read. */
+/** The field for each column; an empty string if the column is not read. */
 export type ColumnMapping = (ImportField | '')[]
 
 export interface ColumnSamples {
@@ -14,7 +14,7 @@ export interface ColumnSamples {
   titles?: readonly SheetLine[]
 }
 
-/** Such as in `Price (pence)` or `price_cents`. */
+/** Matches headings such as `Price (pence)` or `price_cents`. */
 export const inCents = /[\s_([]+(in )?(pence|cents?|minor|p)[)\]]?$/i
 
 const shortened: Record<string, string> = {
@@ -40,7 +40,7 @@ const shortened: Record<string, string> = {
   txn: 'transaction',
 }
 
-/** A heading's words, each written out, and without a currency. */
+/** A heading's words, with abbreviations expanded and any currency removed. */
 export const wordsIn = (heading: string): string =>
   folded(
     heading
@@ -55,17 +55,17 @@ export const wordsIn = (heading: string): string =>
     .map(word => (Object.hasOwn(shortened, word) ? shortened[word] : word))
     .join(' ')
 
-/** The same as one word, without a remark in brackets. */
+/** A heading's words joined into one, without any remark in brackets. */
 export const plain = (heading: string): string =>
   wordsIn(heading.replace(inCents, '').replace(/\s*[([].*/, '')).replaceAll(' ', '')
 
-/** Of a heading such as `New date`, the words for what it replaces. */
+/** For a heading such as `New date`: the name of the field that it replaces. */
 export const replacedBy = (heading: string): string | undefined =>
   /^(?:new|revised|amended|corrected|re ?issued?|replacement|neue[rs]?) (.+)/.exec(wordsIn(heading))?.[1]
 
 export const sampleRows = 200
 
-/** The first filled cells of a column. */
+/** The first non-empty cells in a column. */
 export const samplesOf = ({ rows }: ColumnSamples, column: number): string[] =>
   rows.slice(0, sampleRows).flatMap(({ cells }) => cells[column] || [])
 
@@ -78,7 +78,7 @@ export const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\
 export const isSalutation = (cell: string) =>
   /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|herr|frau)$/.test(joined(cell))
 
-/** One odd cell must not keep a whole column from being read. Its own row is rejected. */
+/** One odd cell must not stop a whole column from being read. Only its row is rejected. */
 export const mostAre = (cells: readonly string[], fits: (cell: string) => boolean): boolean =>
   cells.length > 0 && 2 * cells.filter(fits).length >= cells.length
 
@@ -86,7 +86,7 @@ export const areCounts = (cells: readonly string[]) => mostAre(cells, cell => /^
 
 export const isSum = (cell: string) => /^\W{0,4}\d[\d ,.']*\W{0,4}$/.test(cell) && !isDay(cell)
 
-/** Unlike a count or a number. */
+/** Whether a cell looks like money rather than a count or plain number. */
 export const isMoney = (cell: string) => isSum(cell) && /[€£$]|\d[.,]\d\d$/.test(cell)
 
 export const isMailAddress = (cell: string) => /^\S+@\S+\.\S+$/.test(cell)
@@ -98,7 +98,7 @@ export const beginsWithTime = (cell: string) =>
       cell,
     ))
 
-/** A title may say how long all gift cards hold, such as `valid for 12 months`. */
+/** A title may give the validity period of all gift cards, such as `valid for 12 months`. */
 export const periodIn = (titles: readonly SheetLine[]): string | undefined =>
   /\b(?:valid|expire|gültig)\D{1,10}(\d{1,2} (?:months|years?|monate|jahre?))\b/i.exec(
     titles.flatMap(({ cells }) => cells).join(' '),

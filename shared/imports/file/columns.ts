@@ -42,7 +42,7 @@ export function fieldNamed(kind: ImportKind, heading: string): ImportField | und
   return fieldsOf(kind).find(field => patterns[field]?.test(text))
 }
 
-/** `New customer` may be a yes or a no, so only these fields have a column that replaces them. */
+/** `New customer` may be a yes/no column, so only these fields can have a replacement column. */
 const replaceable: readonly string[] = [
   'start',
   'time',
@@ -69,7 +69,7 @@ export const knownHeadings = (cells: readonly string[]): number =>
       [seatHeadings, ticketHeadings].some(pattern => pattern.test(plain(cell))),
   ).length
 
-/** What a column's cells look like, for the fields that can be told by that. */
+/** Cell tests for the fields that can be recognised by their content. */
 const looks: { [K in ImportKind]?: Partial<Record<ImportField<K>, (cell: string) => boolean>> } = {
   customers: {
     email: isMailAddress,
@@ -79,7 +79,7 @@ const looks: { [K in ImportKind]?: Partial<Record<ImportField<K>, (cell: string)
   tickets: { email: isMailAddress },
 }
 
-/** Matches by heading, and then by content: for a column without a known heading, and for one whose heading misleads. */
+/** Matches columns by heading, then by content if a heading is unknown or misleading. */
 export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
   const match: ColumnMapping = table.headings.map(
     heading => fieldNamed(kind, heading) ?? replacingField(kind, heading) ?? '',
@@ -88,11 +88,11 @@ export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
     const samples = samplesOf(table, column)
     return samples.filter(fits).length / samples.length
   }
-  // `Performance` may be its name or its date.
+  // A `Performance` column may hold the name or the date.
   for (const [n, field] of match.entries())
     if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDate) > 0.6) match[n] = 'start'
   for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [ImportField, (cell: string) => boolean][]) {
-    // `Address` may be the email's, and `Start` only a time.
+    // `Address` may be an email address, and `Start` may be just a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (matched: string, n: number) =>
       matched === misled &&
@@ -107,7 +107,7 @@ export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
     const at = match.findIndex(match.some(isMisled) ? isMisled : isUnnamed)
     if (at >= 0) match[at] = field
   }
-  // One column may have an address in some rows, and a number in others.
+  // One column may hold an email address in some rows and a phone number in others.
   const contact = table.headings.findIndex(heading =>
     /^(contact|kontakt)(details|info)?$/.test(plain(heading)),
   )
@@ -124,7 +124,7 @@ export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
   }
   if (kind === 'vouchers') refineVouchers(table, match)
   if (kind === 'gift-cards') refineGiftCards(table, match)
-  // Beside one part of a name, `Name` is the other, unless it has that part too.
+  // If another column holds one part of a name, `Name` is the other part, unless it contains the full name.
   const [part, otherPart] = match.includes('firstName')
     ? (['firstName', 'lastName'] as const)
     : (['lastName', 'firstName'] as const)
@@ -136,14 +136,14 @@ export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
   return match
 }
 
-/** The first field of each group that the match lacks. */
+/** The first field of each required group that has no matching column. */
 export const missingFields = (kind: ImportKind, match: ColumnMapping): ImportField[] =>
   neededFields[kind].flatMap(group => (group.some(field => match.includes(field)) ? [] : (group[0] ?? [])))
 
 export const systemOf = ({ headings }: ColumnSamples): string | undefined =>
   Object.entries(systems).find(([, sign]) => headings.some(heading => sign.test(plain(heading))))?.[0]
 
-/** What a file is a list of. Seats are recognised, so that they do not pass for something else. */
+/** Detects what kind of list a file is. Seat lists are recognised so that they are not mistaken for something else. */
 export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
   const count = (pattern: RegExp) => table.headings.filter(heading => pattern.test(plain(heading))).length
   const [best] = kinds
@@ -157,13 +157,13 @@ export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
     }))
     .sort((a, b) => b.score - a.score)
   const sold = matchOf(table, 'tickets')
-  // A list of tickets names a voucher in only some of its rows.
+  // A ticket list has a voucher in only some of its rows.
   const codes = best && samplesOf(table, best.match.indexOf('code')).length
   const isOrdered = (['order', 'event', 'start'] as const).every(field => sold.includes(field))
   if (codes && !sold.includes('seat') && !isOrdered && codes > 0.8 * Math.min(table.rows.length, sampleRows))
     return best.kind
   const has = (...fields: ImportField<'tickets'>[]) => fields.some(field => sold.includes(field))
-  // In a programme, `Seats` is how many there are.
+  // In a programme, `Seats` is the capacity.
   const hasCapacity = best?.kind === 'events' && best.match[sold.indexOf('seat')] === 'capacity'
   if (
     hasCapacity &&
@@ -174,7 +174,7 @@ export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
     return 'events'
   if (best?.kind === 'events' && sharesPerformances(table, sold)) return 'tickets'
   if (best?.kind === 'events' && missingFields('tickets', sold).length > 0) return 'events'
-  // An agency's summary counts what it has sold.
+  // An agency's summary lists the quantities it has sold.
   if (
     best?.kind === 'events' &&
     has('quantity') &&
@@ -198,7 +198,7 @@ export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }
 
-/** Whether most rows have the performance of another name, as in a list of guests and unlike in a programme. */
+/** Whether most rows share their performance with another name, as in a customer list but not a programme. */
 function sharesPerformances({ rows }: ColumnSamples, sold: ColumnMapping): boolean {
   const distinct = (...fields: string[]) =>
     new Set(
@@ -211,7 +211,7 @@ function sharesPerformances({ rows }: ColumnSamples, sold: ColumnMapping): boole
   return isOfGuests && distinct(...performance, 'name', 'lastName') >= 2 * distinct(...performance)
 }
 
-/** A gift card's list names its owners too, so a balance outweighs the columns of a customer. */
+/** A gift card list also names the owners, so a balance column outweighs the customer columns. */
 function signsOf(table: ColumnSamples, kind: ImportKind, match: ColumnMapping): number {
   const { headings } = table
   const says = (pattern: RegExp) => headings.some(heading => pattern.test(plain(heading)))
@@ -231,15 +231,15 @@ function signsOf(table: ColumnSamples, kind: ImportKind, match: ColumnMapping): 
       mostAre(samplesOf(table, n), cell => cell.includes('%')),
   )
   if (kind === 'gift-cards' && hasPercentages) return 0
-  // People call a gift card a voucher. One that is taken for a discount could be used again and again.
+  // People often call a gift card a voucher. If it were mistaken for a discount, it could be reused indefinitely.
   if (kind === 'gift-cards') return match.includes('balance') || says(/gift/) ? 11 : isDiscount ? 0 : 5
   if (kind === 'vouchers') return isDiscount ? 10 : 0
-  // A diary names who has hired the hall.
+  // A bookings diary names the hirers of the hall.
   if (kind === 'events') return match.includes('time') && match.includes('price') ? 1.5 : 0
   return kind === 'customers' && match.includes('email') ? 1 : 0
 }
 
-/** The filled columns that are not read. One that `tells` may change what its rows mean. */
+/** The non-empty columns that are not read. `tells` marks one that may change the meaning of its rows. */
 export function unreadColumns({ headings, rows }: ColumnSamples, match: ColumnMapping) {
   return match.flatMap((field, n) => {
     const first = match.indexOf(field)

@@ -2,7 +2,7 @@ import { instantAt, isTimeZone } from '../../base/local-time'
 
 export type DateOrder = 'day-first' | 'month-first'
 
-/** A word that only begins like a month or a weekday, such as `Marley` or `Freight`, is none. */
+/** Words that merely start like a month or weekday, such as `Marley` or `Freight`, do not match. */
 const months = [
   'jan(uary?)?|jän(ner)?',
   'feb(r|ruary?)?',
@@ -35,7 +35,7 @@ export function timeIn(text: string): string | undefined {
   return hour < 24 && Number(minutes ?? 0) < 60 ? `${two(hour)}:${minutes ?? '00'}` : undefined
 }
 
-/** Splits off what follows the day: the time, and an offset or the name of a zone. */
+/** Splits off the parts after the date: the time, and an offset or time zone name. */
 function partsOf(cell: string) {
   const [, rest = '', offset, zone] =
     /^(.*?)(?:(?<=:\d\d(?:\.\d+)?) ?(Z|UTC|[+-]\d\d:?\d\d))?(?:\[(.+)\])?$/s.exec(cell) ?? []
@@ -52,7 +52,7 @@ function partsOf(cell: string) {
   }
 }
 
-/** The day of a cell, such as `2027-03-05`. With dots, the day is always first. */
+/** The date in a cell, such as `2027-03-05`. In dotted dates, the day always comes first. */
 export function dayIn(cell: string, order: DateOrder): string | undefined {
   const { day } = partsOf(cell)
   const [, a = '', mark, b = '', c = ''] =
@@ -63,12 +63,12 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
     /^(?:(\d\d?)(?:st|nd|rd|th|\.)?[ -]?)?(\p{L}{3,9})\.?[ -]?(?:(\d\d?)(?:st|nd|rd|th)?,? )?,? ?(\d{2}|\d{4})$/u.exec(
       day,
     ) ?? []
-  // In `9 Feb 16 2027`, one of the two numbers is no part of the date.
+  // In `9 Feb 16 2027`, one of the two numbers is not part of the date.
   if (before && after) return undefined
   return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
 }
 
-/** A cell such as `Fri 15 Jan 19:30` or `15/01`, in this year. Undefined if it has a year, or is no day. */
+/** Adds this year to a cell such as `Fri 15 Jan 19:30` or `15/01`. Undefined if it already has a year or is not a date. */
 export function withYear(cell: string, year: number): string | undefined {
   const [, day, mark = ' ', time = ''] =
     /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9}\.? \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?|\d\d?\.\d\d?\.))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
@@ -77,18 +77,18 @@ export function withYear(cell: string, year: number): string | undefined {
   return day && `${day}${/\d\.$/.test(day) ? '' : mark}${year}${time}`
 }
 
-/** Whether a cell is a day in some order, with or without its year and a time. */
+/** Whether a cell is a date in either day/month order, with or without a year and a time. */
 export const isDate = (cell: string): boolean =>
   (['day-first', 'month-first'] as const).some(order => dayIn(withYear(cell, 2028) ?? cell, order))
 
-/** Such as `31 March`, or `Mar 31`, which may be a month of 2031 too. */
+/** Matches `31 March`, and `Mar 31`, which could also mean March 2031. */
 export const isNamedDay = (cell: string): boolean =>
   /\p{L}/u.test(cell) && withYear(cell, 2028) !== undefined && isDate(cell)
 
-/** Each weekday by its number from Sunday, as its first two letters in English and in German. */
+/** The first two letters of each weekday in English and German (Sunday = 0). */
 const weekdayNames = ['su so', 'mo', 'tu di', 'we mi', 'th do', 'fr', 'sa']
 
-/** The numbers of `Fri` or of `Tue-Sat`. Any other text is -1. */
+/** The weekday numbers for `Fri` or `Tue-Sat`. Any other text gives -1. */
 export function weekdaysIn(text: string): number[] {
   const [first = -1, last = first] = text.split(/ ?[-–] ?| to /).map(day => {
     const [, said = '?'] = /^(\p{L}{2})\p{L}*\.?$/u.exec(day.toLowerCase()) ?? []
@@ -106,10 +106,10 @@ export const isWeekday = (cell: string): boolean => weekdayAlone.test(cell)
 export const isMonth = (cell: string): boolean =>
   /^\p{L}+\.?( \d{4})?$/u.test(cell) && months.some(month => month.test(cell.toLowerCase()))
 
-/** False if the cell names a weekday, and its date is on another. */
+/** False if the cell names a weekday that does not match its date. */
 export function fitsWeekday(cell: string, order: DateOrder): boolean {
   const [, said] = weekday.exec(cell.toLowerCase()) ?? []
-  // `Sonnabend` is a Saturday.
+  // `Sonnabend` means Saturday.
   return (
     !said ||
     /^sonna/i.test(cell) ||
@@ -123,7 +123,7 @@ export function lastDayOf(cell: string): string | undefined {
     /^(\d\d?|\p{L}{3,9})\.?[ /.-](?:20)?(\d\d)$/u.exec(
       cell.toLowerCase().replace(/^(\d{4})-(\d\d)$/, '$2/$1'),
     ) ?? []
-  // With a dot and two digits, it is a day without its year.
+  // With a dot and two digits, it is a date without a year.
   if (/^\d+\.\d\d$/.test(cell)) return undefined
   const n = Number(month) || months.findIndex(pattern => pattern.test(month)) + 1
   return ['31', '30', '29', '28'].map(day => checked(year, n, day)).find(Boolean)
@@ -134,7 +134,7 @@ const period = /^(?:valid )?(?:for )?(\d{1,2}) ?(?:(y(?:ea)?rs?|jahre?)|m(?:on)?
 /** Such as `12 months`. */
 export const isPeriod = (cell: string): boolean => period.test(cell)
 
-/** The day on which a period ends that began on `day`. A month that is too short ends it with its last day. */
+/** The end date of a period that starts on `day`, clamped to the last day of a shorter month. */
 export function endOfPeriod(cell: string, day: string): string | undefined {
   const [, count, years] = period.exec(cell) ?? []
   const [year = 0, month = 0, date = 0] = day.split('-').map(Number)
@@ -150,8 +150,8 @@ function checked(year: string, month: number | string, day: string): string | un
 }
 
 /**
- * The orders in which these cells make sense. `doubtful` are the cells that mean two different days.
- * @param isYearless `04/05` is a day, and no month of a year
+ * The day/month orders that fit these cells. `doubtful` lists the ambiguous cells.
+ * @param isYearless read `04/05` as a day and month rather than a month and year
  */
 export function ordersIn(cells: readonly string[], isYearless = false) {
   const shown = new Set<DateOrder>()
@@ -159,7 +159,7 @@ export function ordersIn(cells: readonly string[], isYearless = false) {
   for (const cell of new Set(cells.filter(cell => /\d\/\d|\d-\d\d?-\d/.test(cell) && !/^\d{4}/.test(cell)))) {
     const whole = (isYearless && withYear(cell, 2028)) || cell
     const orders = ['day-first', 'month-first'] as const
-    // A weekday beside a whole date may fit only one of them.
+    // A weekday next to a full date may fit only one of the orders.
     const fitting = whole === cell ? orders.filter(order => fitsWeekday(cell, order)) : []
     const [one, other] = orders.map(
       order => (fitting.length !== 1 || fitting[0] === order) && dayIn(whole, order),
@@ -171,8 +171,8 @@ export function ordersIn(cells: readonly string[], isYearless = false) {
 }
 
 /**
- * The instant of a cell, as an ISO text.
- * @param usualTime for a cell that has only a day, such as `00:00`
+ * The instant in a cell, as an ISO string.
+ * @param usualTime the default for a cell with only a date, such as `00:00`
  */
 export function instantIn(
   cell: string,
@@ -188,7 +188,7 @@ export function instantIn(
   return ms === undefined ? undefined : (new Date(ms).toJSON() ?? undefined)
 }
 
-/** A spreadsheet writes a day without a time as midnight. */
+/** A spreadsheet writes a date without a time as midnight. */
 export const hasTime = (cell: string): boolean => {
   const { time, offset } = partsOf(cell)
   return time !== undefined && (offset !== undefined || timeIn(time) !== '00:00')

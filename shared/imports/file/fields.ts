@@ -56,15 +56,15 @@ const ofCodes = {
   isCancelled: /^((date)?(cancel+ed|void(ed)?|blocked|disabled)(on|at|date)?|storniert|gesperrt)$/,
 }
 
-/** As a list of tickets may name its buyer's field. */
+/** Matches a customer field as it may be headed in a ticket list. */
 const ofBuyer = ({ source }: RegExp) =>
   new RegExp(
     `^(purchaser(billing)?|buyer|billing|invoiceaddress|attendee|customer|kaufer)?${source.slice(1)}`,
   )
 
 /**
- * The fields that a column can be, with the headings that mean them. A heading is compared in lower case, without accents,
- * spaces and signs.
+ * The fields that a column can hold, with their recognised headings. Headings are compared in lower case, without
+ * accents, spaces or punctuation.
  */
 export const headingsOf = {
   customers: ofCustomers,
@@ -190,7 +190,7 @@ export type ImportField<K extends ImportKind = ImportKind> = K extends ImportKin
 
 export const fieldsOf = <K extends ImportKind>(kind: K) => Object.keys(headingsOf[kind]) as ImportField<K>[]
 
-/** Each kind needs one field of each of these groups. */
+/** Each kind needs one field from each of these groups. */
 export const neededFields: { [K in ImportKind]: ImportField<K>[][] } = {
   customers: [['name', 'lastName', 'firstName', 'company', 'email']],
   events: [['name', 'production'], ['start']],
@@ -199,10 +199,10 @@ export const neededFields: { [K in ImportKind]: ImportField<K>[][] } = {
   vouchers: [['code'], ['discount', 'percent', 'setPrice']],
 }
 
-/** The venue's own export has each state as the venue has it, whatever the notes say. */
+/** States in our own exports are authoritative, whatever the notes say. */
 export const ownSystem = 'TickETCD Box Office'
 
-/** A system is known by a heading that only it writes. */
+/** Each system is identified by a heading unique to it. */
 export const systems = {
   [ownSystem]: /^depositshare$/,
   pretix: /^(ssoprovider|testmodecard|eventslug|automaticallycheckedin)$/,
@@ -217,28 +217,28 @@ export const systems = {
 
 export const ticketHeadings =
   /^(barcodes?|strichcode|(ticket)?secret|ticket(id|code|no|number|type|class|spurchased)|order(id|code|no|number)?|reservationid|publicid|registrationid\w*|bestellnummer)$/
-/** These are the sum of a whole order. */
+/** Headings for the total of a whole order. */
 export const orderSumHeadings =
   /^(order|booking|auftrags)(total|value|amount|summe)$|^(season(ticket)?|package|subscription|abo)(price|cost|preis)$/
-/** These are the sum of a row, if no column has a better claim. */
+/** Headings for a row's total, used if no column is a better match. */
 export const sumHeadings = /^(gross(amount|sales)?|value|brutto)$/
-/** What was paid is the sum of all such columns. They are compared with the spaces between their words. */
+/** The amount paid is the total of all these columns. These headings are compared with their spaces intact. */
 export const paymentParts =
   /^(deposit( paid)?|(balance|rest) (paid|received)|(first|1st|second|2nd|third|3rd|final) (payment|instal+ment)|(paid )?(by )?(cash|card|che(ck|que)|bacs)|paid by (gift card|voucher)|(gift card|voucher) used|gift (card|voucher)s?|vouchers?|sumup|paypal|(bank )?transfer)$/
-/** Beside a date, these are a part of it. */
+/** Next to a date column, these are part of the date. */
 export const dateParts = /^(day|weekday|(wochen)?tag|month|monat)$/
-/** Each of these columns is a further performance of its row's day. */
+/** Each of these columns is an additional performance on the row's date. */
 export const showings =
   /^((morning|matinee|afternoon|evening)s?(time)?|(show|house|time|performance)\d|(\d\w\w|first|second)(house|show))$/
-/** These are the barcode, if no column has a better claim. */
+/** Headings for the barcode, used if no column is a better match. */
 export const ticketNumberHeadings = /^((ticket|karten)(ids?|nos?|nr|numbers?|nummern?)|code|id)$/
 export const seatHeadings = /^(rows?|seats?(number)?|reihe|platz|sitz)$/
 
-/** A column with such a heading may say that its row holds only in part. */
+/** A column with one of these headings may mean that its row is only partly valid. */
 export const tellingHeadings =
   /redeem|used|spent|^discountpercent|^owe|owing|outstanding|balance|credit|deposit|^validfor|^validity|^qty|^quantity|^uses|usage|minimum|percustomer|perperson|eingelost|anzahlung|topup|^(\d\w\w|first|second)use|^use\d|^matinee$|^(date|datum)\d|^(further|other|weitere)(dates|termine)/
 
-/** Of several columns for one of these fields, only the first that is filled is read. */
+/** If several columns match one of these fields, only the first non-empty one is read. */
 export const singleFields: readonly ImportField[] = [
   'name',
   'event',

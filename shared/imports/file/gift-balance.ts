@@ -13,11 +13,11 @@ const notedUse = /\b(used|redeemed|spent|left|remaining|balance|eingel\S+st|rest
 
 const notedRest = /\b(left|remain\w*|balance|part(ly|ial\w*)?|half|credit|rest|teil\w*|übrig)\b|[€£$] ?\d/i
 
-/** Under `Date used`, `15.06` is no sum. */
+/** Under `Date used`, `15.06` is not an amount. */
 const isUsedOn = (heading: string, cell: string) =>
   isDate(cell) || (/date|datum|\b(on|am)$/i.test(heading) && isDate(`${cell}.`))
 
-/** All sums that were spent of a card. `1` may be a yes. */
+/** The total spent from a card. `1` may mean yes. */
 function spentOf(row: Row<'gift-cards'>, currency: string): number | undefined {
   const sums = row
     .headed('spent')
@@ -27,7 +27,7 @@ function spentOf(row: Row<'gift-cards'>, currency: string): number | undefined {
   return sums.length > 0 ? sum(sums) : undefined
 }
 
-/** A cell under a heading of uses that is no day, no sum, no yes and no no. */
+/** A cell in a usage column that is not a date, an amount or a yes/no value. */
 const unclearUse = (row: Row<'gift-cards'>, currency: string) =>
   row
     .headed('spent')
@@ -39,7 +39,7 @@ const unclearUse = (row: Row<'gift-cards'>, currency: string) =>
         minorIn(withoutMinus(cell), currency) === undefined,
     )?.cell
 
-/** What is left on a gift card. Without a balance, it is the value less what was spent. */
+/** A gift card's remaining balance. If none is given, it is the value less the amount spent. */
 export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Reading): number {
   const balance = row.minor('balance', currency)
   const hasDayOfUse = row
@@ -52,7 +52,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     const isPartUsed = row.text('value') !== undefined && partlyUsed.test(joined(row.text('status') ?? ''))
     const isUsedUp = flagIn(used) === 'yes' || hasDayOfUse || usedUp.test(joined(used)) || isPartUsed
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
-    // A balance below the card's value has a use off it already.
+    // A balance below the card's value already reflects some spending.
     const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
     if (balance < value && balance > 0 && spentOf(row, currency) && balance !== restMinor)
       reading.ask(

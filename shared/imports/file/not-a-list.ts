@@ -2,7 +2,7 @@ import { textOf } from '../../files/text'
 
 export const tellingBytes = 64_000
 
-/** What a file is, if its beginning shows that it is no list. */
+/** Detects from the start of a file that it is TickETCD data or a seating plan rather than a list. */
 export function kindOfText(bytes: Uint8Array): 'ticketcd' | 'plan' | undefined {
   const start = beginningOf(bytes)
   if (/^(\{\s*)?"?(user|event|ticket):|"key"\s*:|"kvs"\s*:/m.test(start)) return 'ticketcd'
@@ -15,7 +15,7 @@ function beginningOf(bytes: Uint8Array): string {
   try {
     return textOf(bytes.subarray(0, tellingBytes))
   } catch {
-    // A workbook is no text.
+    // Binary files such as workbooks cannot be decoded as text.
     return ''
   }
 }

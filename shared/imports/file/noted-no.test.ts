@@ -33,11 +33,11 @@ it.each([
   ['Husband deceased 2024, now books one seat', []],
   ['Wife died in March. No emails', ['newsletter']],
   ['No email address, likes a trip', []],
-])('reads “%s” as a no to %j', (note, those) => {
+])('reads “%s” as an opt-out from %j', (note, those) => {
   expect(refused(note)).toEqual(those)
 })
 
-it('lets the manager say whose death a note means', () => {
+it('lets the manager decide whose death a note refers to', () => {
   expect(refused('Died, says her son', { 'noted-of-other:died-says-her-son': 'no' })).toEqual(purposes)
   expect(refused('Deceased', { 'noted-no': 'note' })).toEqual([])
 })

@@ -4,7 +4,7 @@ import { type Reading, shortened } from './reading'
 
 export const hasDied =
   /\b(deceased|dec d|decd|died|dead|passed away|r ?i ?p|the late|^late$|ex(ecut)?ors of|estate of|verstorben|gestorben)\b/
-/** A note with only these words beside the death leaves no doubt. */
+/** If a note reports a death and otherwise contains only these words, it clearly refers to the customer. */
 const besideDeath =
   /\b(sadly|has|is|now|s?he|in|on|last|year|customer|patron|recently|ist|leider|am|im|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\w*|\d+\w*)\b/g
 const somebodyElse =
@@ -18,7 +18,7 @@ const not =
 const noRefusal =
   /\b(never|not) (unsubscribed|opted out)\b|\b(call|calls|phone|ring|contact) (before|after|between|during|at work)\b/g
 
-/** What a note's words refuse. */
+/** Opt-out phrases and the consent purposes they apply to. */
 const refusals: [RegExp, readonly ConsentPurpose[]][] = [
   [new RegExp(`\\b${not} (contact(ed)?|marketing|werbung)\\b|\\bopt(ed)? out\\b`), purposes],
   [
@@ -48,7 +48,10 @@ const refusals: [RegExp, readonly ConsentPurpose[]][] = [
   ],
 ]
 
-/** The purposes that a customer's notes say no to. The manager is asked, and one by one where a death may be another person's. */
+/**
+ * The purposes that a customer's notes opt out of. The manager is asked to confirm, separately for each note that may
+ * report someone else's death.
+ */
 export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): ConsentPurpose[] {
   return notes.flatMap(note => {
     const text = folded(note.replace('†', ' deceased ')).replace(noRefusal, '')

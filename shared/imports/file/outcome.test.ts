@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { withTotals } from './outcome'
 
-it('gives each currency a total, also one that has a single row', () => {
+it('gives each currency a total, even if it has only one row', () => {
   const row = (currency: string, minor: number) => ({
     performance: 'Gala',
     currency,

@@ -8,9 +8,9 @@ import { performanceOf, placeText } from './tickets/names'
 import { dated } from './tickets/performances'
 import type { Understood } from './understand'
 
-/* What a file comes to, once the venue has said what it can take. */
+/* The outcome of an import, once the venue has reported which entries it can accept. */
 
-/** The file with the prices that the venue gives its tickets. */
+/** The parsed file, with the ticket prices assigned by the venue. */
 export function asPriced(understood: Understood, verdicts: Verdicts | undefined): Understood {
   const { found } = understood
   if (found.kind !== 'tickets' || !verdicts?.priced.length) return understood
@@ -22,7 +22,7 @@ export function asPriced(understood: Understood, verdicts: Verdicts | undefined)
   return { ...understood, found: { ...found, entries } }
 }
 
-/** The rows that cannot be read, and those that the venue refuses, by their lines. */
+/** The rows that are unreadable or that the venue rejects, in line order. */
 export function rejectedOf(
   { found, lines, rejected }: Understood,
   { refused }: Verdicts,
@@ -39,7 +39,7 @@ export function rejectedOf(
   return [...rejected, ...byVenue].sort((a, b) => a.line - b.line)
 }
 
-/** The venue's tickets that the file lacks. It may have those of an order whose row cannot be read. */
+/** The venue's tickets that are missing from the file. Excludes orders with an unreadable row, since that row may list them. */
 export function unlistedOf(
   { rejected }: Understood,
   { unlisted }: Pick<Verdicts, 'unlisted'>,
@@ -57,7 +57,7 @@ const worthOf = ({ tickets, state }: ImportEntry<'tickets'>) =>
 export function totalOf({ found }: Understood, { fates }: Verdicts): Record<string, number> | undefined {
   if (found.kind !== 'gift-cards' && found.kind !== 'tickets') return undefined
   const total: Record<string, number> = {}
-  // A gift card that the venue has with another balance adds nothing.
+  // A gift card that already exists with a different balance is left out of the total.
   for (const [n, entry] of found.entries.entries())
     if (found.kind === 'gift-cards' ? comesIn(fates[n] ?? 'new') : fates[n] !== 'refused')
       total[entry.currency] =
@@ -79,17 +79,20 @@ const tallyOf = (prices: readonly number[]): TicketTally => ({ tickets: prices.l
 
 type ComparisonColumn = 'old' | 'new' | 'changedHere'
 
-/** One performance's tickets in the file, and those of them that the venue has. */
+/** Compares one performance's tickets in the file with those that exist at the venue. */
 export interface ImportCheckRow {
   performance: string
   currency: string
   old: TicketTally
   new: TicketTally
-  /** Of those that the venue lacks, the ones that it has exchanged or refunded. */
+  /** The missing tickets that were exchanged or refunded at the venue. */
   changedHere: TicketTally
 }
 
-/** @param isHad whether a fate counts for the venue. Before an import, those that will be written do. */
+/**
+ * @param isHad whether an entry with this outcome counts as present at the venue. In a preview, this includes entries
+ * that will be written.
+ */
 export function proofOf(
   { found, rejected }: Understood,
   { fates, here }: Verdicts,
@@ -126,7 +129,7 @@ export function proofOf(
     const isElsewhere = had !== undefined && had.performance !== entry.performance
     if (isHad(fate) && !isElsewhere) add(of, 'new', sale)
     else if (had) {
-      // Of a party that was changed here, the venue may still have a part.
+      // Some tickets of a party that was changed here may still be valid.
       const isLeft = !isElsewhere && had.state !== 'cancelled' && !had.isExchanged
       const left = isLeft ? had.tickets.slice(0, sale.tickets) : []
       add(of, 'new', tallyOf(left.map(ticket => ticket.priceMinor)))
@@ -137,7 +140,7 @@ export function proofOf(
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
 
-/** The rows, and below them the sum of each currency. */
+/** The rows, followed by a total for each currency. */
 export function withTotals(rows: readonly ImportCheckRow[], name: string): ImportCheckRow[] {
   const currencies = rows.length > 1 ? [...new Set(rows.map(row => row.currency))] : []
   const totals = currencies.map(currency => {

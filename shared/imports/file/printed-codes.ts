@@ -2,13 +2,13 @@ import { isSpoiled } from './cells'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
 
-/** A spreadsheet makes a date of `1-2`. */
+/** Spreadsheets convert values such as `1-2` to dates. */
 export const isMadeDate = (cell: string): boolean =>
   /^\d{4}-\d\d-\d\d(T|$)|^\d\d?[-. ]+\p{Lu}\p{Ll}{2}$/u.test(cell)
 
 /**
- * Reads the codes of one file. A code stays as it was printed, so `0004711` and `4711` are two. The returned function throws a
- * `Rejection` for one that a spreadsheet has spoiled.
+ * Reads the codes in one file. Codes are kept as printed, so `0004711` and `4711` are different. The returned function
+ * throws a `Rejection` for a code that a spreadsheet has corrupted.
  */
 export function printedCodes(reading: Reading, codes: readonly string[]): (cell: string) => string {
   const lengths = codes.filter(code => /^\d+$/.test(code)).map(code => code.length)
@@ -16,12 +16,12 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
   const mayLackZeros =
     codes.some(code => /^0\d+$/.test(code)) ||
     lengths.filter(length => length === longest).length > lengths.length / 2
-  // A spreadsheet keeps 15 digits of a number.
+  // Spreadsheets keep only 15 significant digits.
   const long = codes.filter(code => /^[1-9]\d{15,}$/.test(code))
   const cut = new Set(long.every(code => /^0+$/.test(code.slice(15))) ? long : [])
   const written = new Set(codes)
   return cell => {
-    // A barcode font needs the stars, and a database adds `.0`.
+    // Strip the asterisks that barcode fonts need and the `.0` that databases add.
     const code = cell.replace(/^\*([^*]+)\*$|^(\d+)\.0$/, '$1$2')
     if (
       isSpoiled(code) ||
@@ -35,7 +35,7 @@ export function printedCodes(reading: Reading, codes: readonly string[]): (cell:
   }
 }
 
-/** Tells a remark such as `lost` or `see 12` from the codes beside it, if most of those have digits. */
+/** Distinguishes remarks such as `lost` or `see 12` from real codes, provided most codes contain digits. */
 export function remarksAmong(codes: readonly string[]): (cell: string) => boolean {
   const numbered = codes.filter(code => /\d/.test(code))
   const hasLetters = new Set(numbered.flatMap(code => (/^\p{L}*\d+$/u.test(code) ? [] : code.length)))
@@ -49,18 +49,21 @@ export function remarksAmong(codes: readonly string[]): (cell: string) => boolea
 
 const rangeAtMost = 20
 
-/** Such as `G110-G112`, `G110, G115` or `G110 (lost)`. Other codes have a hyphen between two numbers too, but not between two so near. */
+/**
+ * Matches `G110-G112`, `G110, G115` or `G110 (lost)`. A single code can also contain two hyphenated numbers, but they are
+ * never this close together.
+ */
 function isMoreThanCode(cell: string): boolean {
   if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true
   const [, , first, last] = /^(\p{L}+ ?)(\d\d?) ?(?:[-–]|to) ?\1(\d+)$/iu.exec(cell) ?? []
   if (Number(last) > Number(first)) return true
   const [, letters, from = '', end = ''] = /^(\D*)(\d{3,}) ?(?:[-–/]|to) ?(?:\1)?(\d{2,})$/i.exec(cell) ?? []
-  // `GV026/27` names only the last digits again.
+  // `GV026/27` repeats only the last digits.
   const to = letters && cell.includes('/') ? from.slice(0, -end.length) + end : end
   return from.length === to.length && Number(to) > Number(from) && Number(to) - Number(from) < rangeAtMost
 }
 
-/** The same, unless a slash is part of most codes of the file, as in `GV012/26`. */
+/** Like `isMoreThanCode`, but allows a slash if most codes in the file have one, as in `GV012/26`. */
 export function severalAmong(codes: readonly string[]): (cell: string) => boolean {
   const isOfOneCode = /^\D+\d+\/\d\d$/
   const isUsual = 2 * codes.filter(code => isOfOneCode.test(code)).length > codes.length

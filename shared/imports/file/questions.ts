@@ -1,6 +1,6 @@
 import type { VenueArea } from '../venue-terms'
 
-/** Each question that a file can leave open, with its answers. The first is the usual one. */
+/** The questions that a file can raise, with their possible answers. The first answer is the default. */
 export const answersTo = {
   'date-order': ['day-first', 'month-first'],
   sums: ['rows'],
@@ -125,7 +125,7 @@ export const answersTo = {
   'final-for': ['all', 'next'],
   'each-payment': ['payments', 'tickets'],
   unsold: ['leave-out', 'sold'],
-  /* These have further answers, which name something of the venue. */
+  /* These have additional answers that refer to the venue's own data. */
   hall: ['none'],
   seller: ['before'],
   performance: ['none', 'make'],
@@ -145,7 +145,7 @@ export const namesTheVenue: readonly ImportQuestionId[] = [
   'no-seat',
 ]
 
-/** These have no usual answer: nothing is written until somebody gives one. */
+/** These have no default. Nothing is written until they are answered. */
 export const mustBeAnswered: readonly ImportQuestionId[] = [
   'date-order',
   'sums',
@@ -183,7 +183,7 @@ export const mustBeAnswered: readonly ImportQuestionId[] = [
   'seller',
 ]
 
-/** No answer to these makes a rejected row readable. */
+/** Answering these never makes a rejected row readable. */
 export const ofWhatComes: readonly ImportQuestionId[] = [
   'cancelled',
   'unpaid',
@@ -198,7 +198,7 @@ export const ofWhatComes: readonly ImportQuestionId[] = [
   'dearer',
 ]
 
-/** A row may have the same word in two columns, several seats in one section, or two notes. These count it once. */
+/** These count each row once, even if it has the same word in two columns, several seats in one section, or two notes. */
 export const countsRows: readonly ImportQuestionId[] = [
   'status',
   'area',
@@ -208,30 +208,30 @@ export const countsRows: readonly ImportQuestionId[] = [
   'customer-status',
 ]
 
-/** The answer to such a question says nothing about one of its kind that is about something. */
+/** For these, the answer to the general question does not apply to its variants about a specific value. */
 export const areApart: readonly ImportQuestionId[] = ['early-time', 'unticked', 'ended']
 
-/** The answers that somebody has chosen, by the keys of their questions. */
+/** The user's answers, by question key. */
 export type ImportAnswers = Partial<Record<string, string>>
 
-/** One question covers all rows that it concerns. */
+/** A single question covers all affected rows. */
 export interface ImportQuestion {
   id: ImportQuestionId
   /** Such as `ended` or `hall:main-house`. */
   key: string
   about?: string | undefined
   answers: readonly string[]
-  /** The words for those answers that name something of the venue. */
+  /** Labels for the answers that refer to the venue's own data. */
   labels: Record<string, string>
   answer: string
-  /** For a row that is not on the plan: the plan's areas, and the numbers of the seats that wait for a row. */
+  /** For a row that is not on the seating plan: the plan's areas, and the seat numbers that still need a row. */
   unknown?: { areas: readonly VenueArea[]; seats: Set<string> }
   isOpen: boolean
   count: number
   examples: string[]
 }
 
-/** Such a question can keep rows out, so the trial has it above them. It stays there when it is answered. */
+/** These questions can exclude rows, so the import preview shows them above the rows, even after they are answered. */
 export const isPressing = ({ id }: ImportQuestion) =>
   [
     ...mustBeAnswered,

@@ -37,7 +37,10 @@ interface CodeStatus {
   isLeftOut?: true
 }
 
-/** Whether a code is withdrawn or has ended. What has ended comes in only to be used, and so loses its end. */
+/**
+ * Whether a code is withdrawn or expired. An expired code is only imported so that it can be used, so its expiry date is
+ * removed.
+ */
 function statusOf(
   row: CodeRow,
   code: string,
@@ -61,7 +64,7 @@ function statusOf(
     : { until: undefined }
 }
 
-/** @param read gives the entry of a row, without its code */
+/** @param read returns a row's entry, without its code */
 function withCodes<R extends CodeRow, Rest extends CodeStatus>(
   reading: Reading,
   rows: readonly R[],
@@ -77,7 +80,7 @@ function withCodes<R extends CodeRow, Rest extends CodeStatus>(
   )
     ? remarksAmong(rows.flatMap(row => row.text('code') ?? []))
     : () => false
-  /** The different rows of each code. Several may be a list of its uses, in which no row is the balance. */
+  /** The distinct rows for each code. Several rows may be a transaction history, in which case none of them is the balance. */
   const rowsOf = new Map<string, Set<string>>()
   for (const row of rows) {
     const code = joined(row.text('code') ?? '')
@@ -110,7 +113,7 @@ export const giftCardReader: RowReader<'gift-cards', ImportEntry<'gift-cards'>> 
     const isMinus = (cell: string) => withoutMinus(cell) !== cell
     const hasPlus = column('spent').some(cell => !isMinus(cell) && minorIn(cell, reading.venue.currency))
     return withCodes(reading, rows, (row: Row<'gift-cards'>, code) => {
-      // Where uses have no sign, one with a minus may have gone back onto its card.
+      // If amounts spent are normally unsigned, a negative one may be a credit to the card.
       const credit = hasPlus && !row.text('balance') && row.all('spent').find(isMinus)
       if (credit) throw new Rejection('left', credit)
       if (/^\d+$/.test(code) && code.length < shortestScan) reading.ask('short-cards', code)
@@ -137,7 +140,7 @@ export const voucherReader: RowReader<'vouchers', ImportEntry<'vouchers'>> = {
           isCancelled: true as const,
         }
       }
-      // The venue's own export has both of these columns, and no voucher with a limit.
+      // Our own export has both of these columns, and never contains restricted vouchers.
       const name = row.has('percent') && row.has('setPrice') ? '' : (row.text('name') ?? '')
       const discount = discountIn(row, reading)
       const named = [name, ...row.all('notes')].filter(
@@ -166,13 +169,13 @@ export const voucherReader: RowReader<'vouchers', ImportEntry<'vouchers'>> = {
 
 const namesLimit =
   /\b(only|over|above|min(imum)?|or more|at least|up to|max(imum)?|capped|spend|when you|if you|excl\w*|except|not (valid|for|on|with)|valid (for|on)|(mon|tue|wed|thu|fri|sat)[-–]\w+|first (\d|order|booking)|groups?|(under|over) \d+s?|matinees?|(mon|tues|wednes|thurs|fri|satur|sun|week)days?|nur|ab|mindest\w+)\b|\d\+/i
-/** A percentage or a set price here holds for all tickets of an order. */
+/** In this system, a percentage or set price applies to every ticket in an order. */
 const forSomeTickets =
   /\b(kids?|child(ren)?|(an?|one|two|three|four|\d+|pair of|free|second|2nd|third|extra) (free )?(tickets?|seats?|karten?)|free|carers?|companions?|seats?|buy \w+ get|bogof|\d ?for ?\d|early ?bird|panto\w*|freikarten?)\b/i
 const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
-/** Whether a voucher's name or note limits it, as a production's name does, or makes its sum one for each ticket. */
+/** Whether a voucher's name or note implies a restriction, such as a specific production, or a per-ticket amount. */
 function saysMoreThan(discount: ImportEntry<'vouchers'>['discount'], name: string, { venue }: Reading): boolean {
   const { kind } = discount
   if (kind === 'percentage' && discount.basisPoints === 10_000 && /^free( entry| admission)?$/i.test(name))
@@ -187,7 +190,7 @@ function saysMoreThan(discount: ImportEntry<'vouchers'>['discount'], name: strin
   )
 }
 
-/** How often a voucher may still be used. Nothing left is nothing, but a limit of 0 may be none. */
+/** The voucher's remaining uses. Zero uses left means it is used up, but a limit of 0 may mean unlimited. */
 function usesLeftOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
   const left = noEnd.test(joined(row.text('usesLeft') ?? '')) ? undefined : row.count('usesLeft')
   if (left !== undefined) return left
@@ -197,14 +200,14 @@ function usesLeftOf(row: Row<'vouchers'>, code: string, reading: Reading): numbe
   return usesOf(row, Infinity) === Infinity ? 0 : undefined
 }
 
-/** How often a voucher may be used in all. */
+/** The total number of times a voucher can be used. */
 function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
   if (
     row.isMarked('isSingleUse') ||
     /^(single(use)?|once|one(use|off|time)|einmal(ig)?)$/.test(joined(row.text('maxUses') ?? ''))
   )
     return 1
-  // A sum may be a gift card's, which must not be spent again and again.
+  // A fixed amount may really be a gift card, which must not be reusable without limit.
   if (!row.has('maxUses') && !row.has('usesLeft') && !row.has('isSingleUse'))
     return reading.askAbout('no-limit', code, {
       isInDoubt: row
@@ -219,7 +222,7 @@ function limitOf(row: Row<'vouchers'>, code: string, reading: Reading): number |
   return noEnd.test(joined(row.text('maxUses') ?? '')) ? undefined : row.count('maxUses')
 }
 
-/** A yes or a date says that a voucher is used up. */
+/** A yes or a date means that the voucher is used up. */
 function usesOf(row: Row<'vouchers'>, most: number): number {
   if (/^[\d,.' ]*$/.test(row.text('uses') ?? '') && !isDate(row.text('uses') ?? ''))
     return row.count('uses') ?? 0

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { read } from '../../testing/list-sheets'
 
-/** The answers of one customer, such as `newsletter yes`. */
+/** One customer's consent answers, such as `newsletter yes`. */
 function answersIn(headings: string, cells: string) {
   const [entry] = read(`Name,Email,${headings}\nAnn Lee,ann@example.org,${cells}\n`).entries
   return Object.entries((entry && 'consents' in entry && entry.consents) || {})
@@ -41,12 +41,12 @@ it.each([
   ['Contact preference', 'None'],
   ['Email status', 'cleaned'],
   ['Consent expires', '2025-01-01'],
-])('asks about a yes beside %s: %s', (heading, cell) => {
+])('asks about an opt-in alongside %s: %s', (heading, cell) => {
   const { asked } = read(`Name,Email,Newsletter,${heading}\nAnn Lee,ann@example.org,Yes,${cell}\n`)
   expect(Object.values(asked)).toContain('open')
 })
 
-it('counts a date without its day once, although it is that of several answers', () => {
+it('counts a date with no day once, even if it applies to several answers', () => {
   expect(
     read('Name,Email,Newsletter,Post OK,Date of consent\nAnn Lee,ann@example.org,Y,Y,March 2023\n').asked,
   ).toEqual({ 'no-day': 1 })
@@ -56,7 +56,7 @@ it.each([
   ['Y (withdrawn 14/10/2026)', '2026-10-13T22:00:00.000Z'],
   ['No 14/10/2026', '2026-10-13T22:00:00.000Z'],
   ['Y (withdrawn)', undefined],
-])('does not give “%s” the date of the earlier yes', (cell, at) => {
+])('does not give “%s” the date of the earlier opt-in', (cell, at) => {
   const [entry] = read(
     `Name,Email,Newsletter,Consent date\nAnn Lee,ann@example.org,${cell},15/01/2022\n`,
   ).entries

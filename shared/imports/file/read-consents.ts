@@ -14,11 +14,11 @@ type ConsentRow = Row<'customers'>
 
 export const sourceAtMost = 40
 
-/** Beside a yes, the trial asks about any other state. */
+/** If a customer with any other status has opted in, the import preview asks about it. */
 const usualState =
   /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
 
-/** People write such words into a name or an address. */
+/** Opt-out phrases that people type into name or address fields. */
 const refusal =
   /(?<![\w.@-])((gone|moved) away|(returned )?to sender|unsubscribed?|deceased|died|do ?n[o'’]t |dnc|opt(ed)? out|no (contact|marketing|e-?mails|mailings?|post|calls))(?![\w.-]*@).*/i
 
@@ -30,7 +30,7 @@ function remarksIn(name: string): string[] {
   return [remark, ...(refusal.exec(name.replace(remark, ''))?.slice(0, 1) ?? [])].filter(Boolean)
 }
 
-/** The column whose mark is a no to one purpose. */
+/** The opt-out column for each purpose. */
 const refusedBy = {
   newsletter: 'noEmail',
   post: 'noPost',
@@ -38,7 +38,7 @@ const refusedBy = {
   presenters: 'noPresenters',
 } as const
 
-/** A date in the future would outweigh every answer that the customer gives until then. */
+/** A future date would override every answer that the customer gives before then. */
 function dateOfAnswer(row: ConsentRow, cell: string, reading: Reading): string | undefined {
   const { venue } = reading
   if (/^(19|20)\d\d$/.test(cell) || lastDayOf(cell)) return void reading.ask('no-day', cell)
@@ -54,7 +54,7 @@ const wordsForWays: [ConsentPurpose | 'text', RegExp][] = [
   ['text', /\b(sms|texts?)\b/],
 ]
 
-/** A cell such as `Email, Post` as the ways that it names. Undefined if it says anything else. */
+/** Parses a cell such as `Email, Post` into contact channels. Returns undefined if it contains anything else. */
 function waysIn(cell = ''): string[] | undefined {
   const text = folded(cell)
   const named = wordsForWays.filter(([, words]) => words.test(text))
@@ -67,7 +67,7 @@ function waysIn(cell = ''): string[] | undefined {
 const howAsked =
   /^( |by|at|on|in|via|the|(tele)?phone|e ?mail|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|please|thanks|bitte|gerne?|asked|confirmed|\d)*$/
 
-/** A remark may follow the answer. After a yes, it may only say how or when that was given. */
+/** The answer may be followed by a remark. After a yes, the remark may only state how or when consent was given. */
 function answerIn(cell: string): ReturnType<typeof flagIn> {
   const [, word = '', remark = ''] = /^(\p{L}+)[ (,;:–-]+(.+)/u.exec(cell) ?? []
   const said = isQueried(cell) ? undefined : flagIn(word)
@@ -83,7 +83,7 @@ function answerIn(cell: string): ReturnType<typeof flagIn> {
 
 export function consentsIn(row: ConsentRow, reading: Reading, name: string): ConsentingCustomer['consents'] {
   const consents: NonNullable<ConsentingCustomer['consents']> = {}
-  // A state says no in the words of those columns' headings, such as `Deceased`.
+  // A status is an opt-out if it matches the heading of an opt-out column, such as `Deceased`.
   const status = joined(row.text('status') ?? '')
   const dates = new Map<string, string | undefined>()
   function latest(cells: string[]) {
@@ -93,7 +93,7 @@ export function consentsIn(row: ConsentRow, reading: Reading, name: string): Con
       .sort()
       .at(-1)
   }
-  // The venue's own export has each answer as the venue has it, whatever the notes say.
+  // Our own export contains the stored answers, so its notes are ignored.
   const notes = row.has('presentersSource')
     ? []
     : [
@@ -109,7 +109,7 @@ export function consentsIn(row: ConsentRow, reading: Reading, name: string): Con
     purposes.some(purpose => answerIn(row.text(purpose) ?? '') === 'yes' || waysIn(row.text(purpose)))
   const isNoByState =
     isInDoubt && reading.askAbout('customer-status', name, { about: row.text('status') }).answer === 'no'
-  /** A date or a source whose heading names no way is that of all answers in its row. */
+  /** A date or source column whose heading names no channel applies to every answer in the row. */
   const cellsOf = (purpose: ConsentPurpose, part: 'At' | 'Source') =>
     row.text(`${purpose}${part}`)
       ? row.all(`${purpose}${part}`)
@@ -126,7 +126,7 @@ export function consentsIn(row: ConsentRow, reading: Reading, name: string): Con
         ways.includes(purpose) ||
         (purpose === 'newsletter' || (purpose === 'post' && isOfAllWays) ? false : undefined)
       )
-    // Of several columns, a no counts.
+    // If several columns disagree, a no wins.
     const byState = purpose === 'newsletter' && status === 'subscribed' ? status : ''
     const cell = row.all(purpose).find(cell => answerIn(cell) === 'no') ?? row.text(purpose) ?? byState
     const said = answerIn(cell) ?? reading.askAbout('consent', name, { about: shortened(cell) }).answer
@@ -146,7 +146,7 @@ export function consentsIn(row: ConsentRow, reading: Reading, name: string): Con
     const hasComeBack = wentAt && givenAt && givenAt > wentAt && flagIn(row.text(purpose) ?? '') === 'yes'
     const leftAt = hasComeBack ? undefined : wentAt
     const at = leftAt ?? givenAt
-    // A newsletter service's list has no column for the yes: whoever is on it has agreed.
+    // Lists from newsletter services have no consent column, because everyone on them has opted in.
     const isListed = isNews && at !== undefined && !purposes.some(row.has)
     const isGiven =
       leftAt || isRefused
@@ -161,7 +161,7 @@ export function consentsIn(row: ConsentRow, reading: Reading, name: string): Con
       isGiven === false &&
       !leftAt &&
       !/\d\D+\d+\D+\d/.test(cell) &&
-      // `Yes (unsubscribed)` has been changed since its date.
+      // `Yes (unsubscribed)` means the answer changed after the recorded date.
       (/^y/i.test(cell) ||
         (row.headed(`${purpose}At`).some(column => /opt.?in/i.test(column.heading)) &&
           reading.ask('date-of-no', name) === 'of-yes'))

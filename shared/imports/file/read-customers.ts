@@ -20,13 +20,13 @@ const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deu
 
 const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+|(no-?e?-?mail|none|keine)@\S+)$/i
 
-/** Such as `Ava Ames <ava@example.org>`, as a mail program writes it. */
+/** Such as `Ava Ames <ava@example.org>`, the format used by email clients. */
 const withAddress = /^"?([^@<>"]*?\p{L}[^@<>"]*?)"? ?[<(]([^\s<>()]+@[^\s<>()]+)[>)];?$/u
 
 export const customerReader: RowReader<'customers', ParsedCustomer> = {
   dates: ['leftAt', ...purposes.map(purpose => `${purpose}At` as const)],
   begin(reading) {
-    /** The people so far, by their address or number and their name. */
+    /** The customers seen so far, keyed by email address or phone number plus name. */
     const people = new Map<string, ParsedCustomer>()
     const owned = new Set<string>()
     const namesakes = new Map<string, number>()
@@ -57,7 +57,10 @@ export const customerReader: RowReader<'customers', ParsedCustomer> = {
   },
 }
 
-/** The first row gets what it lacks, and other details in its notes. Of two answers the later counts, or else the no. */
+/**
+ * Merges a duplicate into the first row, filling in missing fields and adding differing details to the notes. For
+ * consent, the later answer wins, or the no if neither is later.
+ */
 function joinInto(first: ParsedCustomer, { consents, email: _, ...more }: ParsedCustomer): void {
   const others = [
     first.phone && more.phone && nationalNumber(first.phone) !== nationalNumber(more.phone) && more.phone,
@@ -77,7 +80,7 @@ function joinInto(first: ParsedCustomer, { consents, email: _, ...more }: Parsed
   }
 }
 
-/** @param isBuyer the row is an order's, and so are its notes and its state */
+/** @param isBuyer true if the row is an order, so its notes and status belong to the order */
 export function customerIn(row: CustomerFileRow, reading: Reading, isBuyer = false): ParsedCustomer {
   const contacts = [
     ...row.all('email'),
@@ -107,7 +110,7 @@ export function customerIn(row: CustomerFileRow, reading: Reading, isBuyer = fal
     ...numbers.filter(number => number !== phone),
   ]
   if (spoken && !language) odd.push(spoken)
-  // A consent keeps only the beginning of a long source.
+  // A consent record truncates a long source, so keep the full text in the notes.
   odd.push(
     ...new Set(
       purposes.flatMap(purpose => row.all(`${purpose}Source`)).filter(source => source.length > sourceAtMost),

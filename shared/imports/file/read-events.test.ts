@@ -3,7 +3,7 @@ import { plan, read, venue } from '../../testing/list-sheets'
 import type { ImportEntries } from '../entries'
 import { csvOf } from './write'
 
-it('reads a calendar with its repetitions, and finds the hall by its name', () => {
+it('reads a calendar with recurring events, and finds the hall by name', () => {
   const lines = [
     ...['BEGIN:VCALENDAR', 'BEGIN:VEVENT', 'UID:a', 'SUMMARY:Tide\\, Tables', 'LOCATION:main house'],
     ...['DTSTART;TZID=Europe/London:20270320T193000', 'DURATION:PT2H', 'RRULE:FREQ=WEEKLY;COUNT=3'],
@@ -38,7 +38,7 @@ it('asks whether a row that ends days later is a run', () => {
   expect(read(file, { run: 'each' }).entries).toHaveLength(5)
 })
 
-it('reads a programme as it is typed: two times, a span, no year, a repeated show and further prices', () => {
+it('reads a hand-typed programme with two times, a time range, no year, a repeated show and extra prices', () => {
   const {
     entries,
     asked,
@@ -77,12 +77,12 @@ it.each([
   ['5th, 6th & 9th March', ['03-05T18:30', '03-06T18:30', '03-09T18:30']],
   ['March 5, 2027', ['03-05T18:30']],
   ['Sa, 06.03.', ['03-06T18:30']],
-])('makes a performance of each day in “%s”', (days, starts) => {
+])('creates a performance for each day in “%s”', (days, starts) => {
   const { entries } = read(`Event,Date,Time\nCats,"${days}",19:30\n`, { run: 'each' })
   expect(entries).toMatchObject(starts.map(start => ({ start: `2027-${start}:00.000Z` })))
 })
 
-it('takes a word in a name for a cancellation, and a column of names without a heading', () => {
+it('detects a cancellation in an event name, and a name column without a heading', () => {
   expect(
     read('Event,Date\nCANCELLED - Bats,2027-03-05 19:30\nCancelled Plans,2027-03-06 19:30\n').entries,
   ).toMatchObject([{ name: 'Bats', isCancelled: true }, { name: 'Cancelled Plans' }])
@@ -92,7 +92,7 @@ it('takes a word in a name for a cancellation, and a column of names without a h
   ])
 })
 
-it('reads a further price that it has written, and takes a note for a no beside a dated yes', () => {
+it('reads back an extra price that it exported, and lets an opt-out note override a dated opt-in', () => {
   const [show] = read('Event,Date,Price,Under 16s\nCats,2027-03-05 19:30,18,9\n').entries
   expect(read(csvOf({ kind: 'events', entries: [show] } as ImportEntries, venue)).entries).toMatchObject([
     { otherPrices: [{ name: 'Under 16s', priceMinor: 9_00 }] },
@@ -103,14 +103,14 @@ it('reads a further price that it has written, and takes a note for a no beside 
 })
 
 it.each(['TBC', 'TBA', 'POA', 'Pay what you can', '€12-€18', 'from €10', 'Private hire'])(
-  'makes a draft in the venue’s currency of the price %s',
+  'creates a draft in the venue’s currency when the price is %s',
   price => {
     const { entries } = read(`Event,Date,Capacity,Price\nRevue,2027-06-01 19:30,80,${price}\n`)
     expect(entries).toMatchObject([{ currency: venue.currency, isOnSale: false }])
   },
 )
 
-it('takes no second sum for a concession that has its own column', () => {
+it('does not treat a second amount as a concession if concessions have their own column', () => {
   const { entries } = read('Event,Date,Capacity,Price,Concession\nRevue,2027-06-01 19:30,80,€22 / €16,14\n')
   expect(entries).toMatchObject([{ isOnSale: false }])
 })
@@ -124,7 +124,7 @@ it('names a preview and a matinee after their production', () => {
   )
 })
 
-it('asks about a day whose weekday fits only last year', () => {
+it('asks about a date whose weekday only matches last year', () => {
   const text = 'Show,Date,Time\nBrass Band,Thu 16 April,7pm\n'
   expect(read(text).asked).toMatchObject({ 'past-weekday': 'open' })
   expect(['next', 'past'].map(answer => read(text, { 'past-weekday': answer }).entries[0])).toMatchObject(
@@ -132,25 +132,25 @@ it('asks about a day whose weekday fits only last year', () => {
   )
 })
 
-it.each(['"Doors 7pm, show 8pm"', '8pm (doors 7pm)', '7 for 8pm'])('reads the doors in %s', time => {
+it.each(['"Doors 7pm, show 8pm"', '8pm (doors 7pm)', '7 for 8pm'])('reads the doors time from %s', time => {
   expect(read(`Show,Date,Time,End\nBand,2.4.2027,${time},10.00\n`).entries).toMatchObject([
     { doors: '2027-04-02T17:00:00.000Z', start: '2027-04-02T18:00:00.000Z', end: '2027-04-02T20:00:00.000Z' },
   ])
 })
 
-it('gives the first day of a run its year from the last', () => {
+it('takes the year of a run’s first day from its last day', () => {
   const { entries } = read('Show,Dates,Time\nPanto,29 Dec - 3 Jan 2029,2pm\n', { run: 'one' })
   expect(entries).toMatchObject([{ start: '2028-12-29T13:00:00.000Z' }])
 })
 
-it('puts no performance on sale at the first of several rows’ prices', () => {
+it('does not put a performance on sale at the first price when its rows differ', () => {
   const { entries } = read('Show,Start,Price\nTop Girls,2.4.2027 19:30,0\nTop Girls,2.4.2027 19:30,20\n')
   expect(entries).toMatchObject([{ isOnSale: false }])
   expect(entries[0]).not.toHaveProperty('priceMinor')
 })
 
 it.each(['7.30pm & Sat mat 2.30pm', '7.30pm (Sat mat 2.30pm)', '7.30pm + 2.30pm Sat'])(
-  'reads a run without Thursday at %s',
+  'reads a run that skips Thursday, with the times %s',
   time => {
     const { entries } = read(`Show,Dates,Start\nLear,3-6 March 2027 (not Thu),${time}\n`)
     expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 16))).toEqual([
@@ -170,7 +170,7 @@ it.each(['Fridays 7-21 May 2027', 'Every Fri 7 May - 21 May 2027', '7-21 May 202
   },
 )
 
-it('reads the times of each weekday, and takes nothing of a row that it cannot read whole', () => {
+it('reads the times for each weekday, and rejects the whole of a partly readable row', () => {
   const rows = [
     'Lear,4-6 March 2027,"Thu-Fri 7.30pm, Sat 2pm & 7pm"',
     'Tempest,11-13 March 2027,7.30pm & 2pm most days',
@@ -185,11 +185,11 @@ it('reads the times of each weekday, and takes nothing of a row that it cannot r
   expect([reasons, asked.hall]).toEqual([['3 no-time'], 4])
 })
 
-it.each(['Jazz CANCELLED', 'CANCELLED Jazz', 'Jazz POSTPONED'])('puts no %s on sale', name => {
+it.each(['Jazz CANCELLED', 'CANCELLED Jazz', 'Jazz POSTPONED'])('does not put %s on sale', name => {
   expect(read(`Show,Date,Price\n${name},13.03.2027 20:00,10\n`).entries).toMatchObject([{ isOnSale: false }])
 })
 
-it('reads two days with a slash between them, and a concession as a sum off the price', () => {
+it('reads two days separated by a slash, and a concession given as an amount off', () => {
   const { entries } = read('Show,Dates,Time,Price,Concession\nLear,27/28 Jul 2027,19:30,€12,€2 off\n')
   expect(entries).toMatchObject(
     ['27', '28'].map(day => ({
@@ -211,44 +211,44 @@ it.each([
 it.each([
   ['besides', ['05T18', '06T18', '06T13']],
   ['instead', ['05T18', '06T13']],
-])('reads another time for Saturday as one %s', (answer, starts) => {
+])('reads a different time for Saturday when the answer is %s', (answer, starts) => {
   const { entries } = read('Show,Dates,Time\nLear,4-6 March 2027 (not Thu),7pm (Sat 2pm)\n', {
     'other-times': answer,
   })
   expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(starts)
 })
 
-it('reads a run over New Year without a year, and no time that the clocks skip', () => {
+it('reads a run over New Year with no year, and rejects a time skipped by the clock change', () => {
   expect(read('Show,Dates,Time\nLear,30 Dec - 2 Jan,19:30\n', { run: 'each' }).entries).toHaveLength(4)
   expect(read('Show,Date,Time\nLear,28.03.2027,2.30am\n').reasons).toEqual(['2 skipped-time'])
 })
 
-it('reads two times for Saturday beside the usual one', () => {
+it('reads two Saturday times alongside the usual time', () => {
   const { entries } = read('Show,Dates,Time\nLear,5-6 March 2027,"7.30pm, Sat 2pm & 6pm"\n', {
     'other-times': 'instead',
   })
   expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(['05T18', '06T13', '06T17'])
 })
 
-it('gives each of a list of days the times of its weekday', () => {
+it('gives each listed day the times for its weekday', () => {
   const { entries } = read('Show,Dates,Time,Price\nLear,4 & 6 March 2027,"Thu-Fri 7.30pm, Sat 2pm",12\n')
   expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(['04T18', '06T13'])
 })
 
-it('keeps a name that is its production’s, and says that a plan outweighs a capacity', () => {
+it('keeps a name that matches the production, and reports that a plan overrides a capacity', () => {
   const { entries, asked } = read(
     'Event,Production,Start,Location,Capacity\nPress Night,press night,2027-03-05 19:30,Main House,60\n',
   )
   expect([entries, asked['plan-counts']]).toMatchObject([[{ name: 'Press Night' }], 1])
 })
 
-it.each(['11-1am', '11-midnight'])('lets %s begin in the evening', time => {
+it.each(['11-1am', '11-midnight'])('reads %s as starting in the evening', time => {
   expect(read(`Show,Date,Time\nClub,05.03.2027,${time}\n`).entries).toMatchObject([
     { start: '2027-03-05T22:00:00.000Z' },
   ])
 })
 
-it('gives each night of a run its end, also after midnight', () => {
+it('gives each night of a run an end time, even after midnight', () => {
   const { entries } = read('Event,Dates,Time\nClub,7-9 June 2027,22:00-02:00\n', { run: 'each' })
   expect(entries).toMatchObject(
     [7, 8, 9].map(day => ({
@@ -258,7 +258,7 @@ it('gives each night of a run its end, also after midnight', () => {
   )
 })
 
-it('reads doors that open some minutes before, and an end that is only an hour', () => {
+it('reads a doors time given as minutes before the start, and an end time given as a bare hour', () => {
   expect(
     read('Show,Date,Time,Doors,Finish\nFolk,2 July 2027,7.30pm,30 mins before,10\n').entries,
   ).toMatchObject([{ doors: '2027-07-02T17:00:00.000Z', end: '2027-07-02T20:00:00.000Z' }])

@@ -11,7 +11,7 @@ import type { RowReader, Row } from './row'
 
 const dayMs = 86_400_000
 const descriptionAtMost = 4_000
-/** Any other state makes a draft. */
+/** Events with any other status are imported as drafts. */
 const selling =
   /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft|limited(availability)?|selling(fast|well)|few(left|tickets)|available)$/
 
@@ -26,7 +26,7 @@ const soldOut = / ?[^\w\s]+ ?(sold out|ausverkauft)\W*$/i
 const runAtMostDays = 100
 const doorsAheadMs = 3 * 3_600_000
 
-/** The answer that stands for a layout. */
+/** The answer key that identifies a layout. */
 const layoutKey = ({ plan }: VenueLayout): string => `${plan.hallId}/${plan.layoutId}`
 
 const dateKey = (name: string, { start }: { start: string }) => `${Date.parse(start)} ${folded(name)}`
@@ -49,7 +49,7 @@ export const eventReader: RowReader<'events', ImportEntry<'events'>> = {
       if (name !== nameIn(row) || /^(soldout|ausverkauft)$/.test(joined(row.text('status') ?? '')))
         reading.ask('sold-out', name)
       const dates = onWeekdays(row, datesIn(row, name, reading), reading)
-      // A number that several dates share is their production's.
+      // An id shared by several dates belongs to the production.
       const isShared = dates.length > 1 || timesOf.get(row.text('oldId'))?.size !== 1
       return dates.flatMap(times => read(row, name, times, isShared ? undefined : row.text('oldId')) ?? [])
     }
@@ -126,7 +126,7 @@ export const eventReader: RowReader<'events', ImportEntry<'events'>> = {
   },
 }
 
-/** Beside a production, such a word only says which of its performances this is. */
+/** When a production is given, these words only identify one of its performances. */
 const occasion =
   /^((first|last|press|opening|closing|gala|final) (night|performance)|(relaxed|captioned|signed|bsl|audio described|schools?)( performance)?|preview( \d)?|premiere|derniere)$/
 const timeOfDay = /^(\p{L}+day )?(matinee|evening|afternoon|morning|(perf(ormance)? |no )?\d\d?)$/u
@@ -140,7 +140,7 @@ function nameIn(row: Row<'events'>): string | undefined {
 
 type ParsedEventTimes = ReturnType<typeof timesIn>
 
-/** A row's times, or those of each day of its run. */
+/** The times for a row, or for each day if it is a run. */
 function datesIn(row: Row<'events'>, name: string, reading: Reading): ParsedEventTimes[] {
   const times = timesIn(row, reading)
   const days = Math.ceil((Date.parse(times.end ?? times.start) - Date.parse(times.start)) / dayMs)
@@ -160,7 +160,7 @@ function datesIn(row: Row<'events'>, name: string, reading: Reading): ParsedEven
   }))
 }
 
-/** Those of a run's dates that are on the row's weekdays, such as `Fri, Sat` or `not Thu`. */
+/** Filters a run's dates by the row's weekdays, such as `Fri, Sat` or `not Thu`. */
 function onWeekdays(row: Row<'events'>, dates: ParsedEventTimes[], reading: Reading): ParsedEventTimes[] {
   const { venue } = reading
   const cell = row.text('weekdays')
@@ -173,20 +173,20 @@ function onWeekdays(row: Row<'events'>, dates: ParsedEventTimes[], reading: Read
   const those = dates.filter(times => rules.every(({ isOn, days }) => days.includes(dayOf(times)) === isOn))
   if (those.length > 0 && rules.every(({ days }) => !days.includes(-1))) return those
   const rejection = new Rejection('weekday', `${row.text('start')} ${cell}`)
-  // One of several listed days need not have each time. Only the file's own column must fit.
+  // When several days are listed, not every time applies to every day. Only an explicit weekday column has to match.
   if (dates.length > 1 || row.headed('weekdays')[0]?.heading || rules.some(({ days }) => days.includes(-1)))
     throw rejection
   reading.ifAllFail.set(reading.line, rejection)
   return those
 }
 
-/** The end's day and its time may have a column each. */
+/** The end date and end time may be in separate columns. */
 function endIn(row: Row<'events'>): string | undefined {
   const [day, time] = [row.all('end').find(cell => !timeIn(cell)), row.all('end').find(timeIn)]
   return day && time && !hasTime(day) ? `${day.replace(/[ T]00:00\S*$/, '')} ${time}` : (day ?? time)
 }
 
-/** The instant of a cell beside a start. A time alone is on the start's day. */
+/** Resolves a cell to an instant relative to the start. A time without a date falls on the start date. */
 function beside(row: Row<'events'>, start: string, cell: string | undefined, { venue }: Reading) {
   const startDay = localAt(Date.parse(start), venue.timeZone).slice(0, 10)
   const [, minutes, hours] =
@@ -205,14 +205,14 @@ function endOf(row: Row<'events'>, start: string, written: string | undefined, r
       .replace(/^midnight$/i, '00:00')
       .replace(/^(late|tb[ac]|open|offen)$/i, '') || undefined
   const said = beside(row, start, cell, reading)
-  // After a start at 7.30pm, `10.00` is in the same evening.
+  // After a 7.30pm start, `10.00` means the same evening.
   const inEvening = /^([1-9]|1[01])[:.]\d\d$/.test(cell ?? '') && beside(row, start, `${cell}pm`, reading)
   const end = said && said < start && inEvening && inEvening > start ? inEvening : said
   const isOvernight = end && end < start && timeIn(cell ?? '')
   return isOvernight ? new Date(Date.parse(end) + dayMs).toISOString() : end === start ? undefined : end
 }
 
-/** Of several times, as for a matinee and an evening, the last one before the start. */
+/** If several times are given, such as for a matinee and an evening show, uses the last one before the start. */
 function doorsOf(row: Row<'events'>, start: string, reading: Reading) {
   const cell = row.clock('doors')
   const times = cell?.split(/ ?[&+;,/] ?| and | und /) ?? []
@@ -238,7 +238,7 @@ function timesIn(row: Row<'events'>, reading: Reading) {
   return { start, end, doors }
 }
 
-/** The hall that a location names is the usual answer. Without a location or a capacity, it is the venue's only hall. */
+/** Defaults to the hall named by the location. With no location or capacity, defaults to the venue's only hall. */
 function layoutFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
   const { layouts } = reading.venue
   if (layouts.length === 0) return undefined

@@ -8,7 +8,7 @@ import type { Row } from './row'
 
 type EventPrices = Pick<ImportEntry<'events'>, 'priceMinor' | 'partPrices' | 'otherPrices'>
 
-/** A performance's prices. It gets none unless each place of its plan has one. */
+/** A performance's prices. Returns none unless every place on its plan has a price. */
 export function pricesIn(
   row: Row<'events'>,
   currency: string,
@@ -16,7 +16,7 @@ export function pricesIn(
   reading: Reading,
 ): EventPrices {
   const { priceMinor, further } = pricesOfAll(row, currency, reading)
-  // The trial has named the price that it cannot read.
+  // The import preview has already reported the unreadable price.
   if (!further) return {}
   const worded = row
     .headed('partPrice')
@@ -47,7 +47,7 @@ export function pricesIn(
     return {}
   }
   const priceFor = (name: string) => said.find(price => joined(price.name) === joined(name))?.priceMinor
-  // A ticket is sold by its zone, so all sections of a zone must cost the same.
+  // Tickets are priced by zone, so all sections in a zone must cost the same.
   const partPrices = parts.flatMap(({ name, sections }) => {
     const [minor, ...more] = new Set(sections.map(section => priceFor(name) ?? priceFor(section) ?? priceMinor))
     return minor === undefined || more.length > 0 ? [] : { name, sections, priceMinor: minor }
@@ -85,7 +85,7 @@ export function pricesIn(
   }
 }
 
-/** `Stalls Child` as a place of the plan and the name of a price. */
+/** Splits `Stalls Child` into a part of the plan and a price name. */
 function placeApart(heading: string, places: readonly string[]): { place?: string; name: string } {
   const words = heading.split(/[\s:()–-]+/).filter(Boolean)
   const cuts = [...words.keys()].slice(1).flatMap(n => [
@@ -107,7 +107,7 @@ function unreadable(cell: string): never {
   throw new Rejection('sum', cell)
 }
 
-/** A price beside the full one, which it may depend on. */
+/** An additional price, which may be derived from the full price. */
 interface Further {
   name: string
   minorOf(fullMinor: number | undefined): number
@@ -116,7 +116,7 @@ interface Further {
 /** Such as `£12-£18`, `from £10` or `Private hire`. */
 const severalPrices = / – |\d ?[-–/+] ?\D?\d|\p{L}{2}.* |\d.* \p{L}{2}/u
 
-/** `£10/£8` and `£10 (£8 conc)` are the full price and that of a concession. */
+/** `£10/£8` and `£10 (£8 conc)` give the full price and the concession price. */
 function pricesOfAll(
   row: Row<'events'>,
   currency: string,
@@ -133,7 +133,7 @@ function pricesOfAll(
     )
   )
     return row.has('partPrice') && !row.text('otherPrice') ? { further: [] } : {}
-  // Beside a column for concessions, a second sum may be that of another zone.
+  // If concessions have their own column, a second amount may be the price of another zone.
   const hasConcession = row.headed('otherPrice').some(column => /conc|reduced|erm/i.test(column.heading))
   const isPair = !hasConcession && (minorOf(reduced) ?? Infinity) < (minorOf(full) ?? 0)
   const cell = row.text('price') ?? ''
@@ -143,7 +143,7 @@ function pricesOfAll(
   }
   const others = [...(isPair ? [{ heading: 'Concession', cell: reduced }] : []), ...row.headed('otherPrice')]
   const priceMinor = isPair ? minorOf(full) : row.minor('price', currency)
-  /** `£2 off` and `10% off` are the full price less that. */
+  /** `£2 off` and `10% off` are deducted from the full price. */
   function otherMinorOf(text: string, fullMinor = 0): number | undefined {
     const off = isLess.test(text) ? text.replace(/^half.price$/i, '50%').replace(isLess, '') : ''
     const offMinor = off.endsWith('%') ? Math.round((fullMinor * Number.parseFloat(off)) / 100) : minorOf(off)

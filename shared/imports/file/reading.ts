@@ -19,10 +19,10 @@ const examplesAtMost = (id: ImportQuestionId) =>
 export const shortened = (text: string) =>
   (text.length > 60 ? `${text.slice(0, 59)}…` : text).replaceAll('\n', ' ')
 
-/** One pass through a file. It gives out the answers, and notes each question. */
+/** One pass through a file. Supplies the answers and records each question raised. */
 export class Reading {
   readonly questions = new Map<string, ImportQuestion>()
-  /** The venue's. */
+  /** The venue's country. */
   readonly country: string
 
   constructor(
@@ -34,16 +34,16 @@ export class Reading {
     this.country = countryOfTimeZone(venue.timeZone)
   }
 
-  /** The file's clock has twelve hours. */
+  /** The file uses the 12-hour clock. */
   hasHalfDays = false
   /** The line that is being read. */
   line = 0
-  /** A line may have become several rows. These reasons reject it only if none of them comes in. */
+  /** A line can expand into several rows. These rejections apply only if none of its rows is imported. */
   readonly ifAllFail = new Map<number, Rejection>()
   private readonly lastLines = new Map<string, number>()
   private readonly askedOfLines: { line: number; question: ImportQuestion; shown: string }[] = []
 
-  /** These lines cannot come in, so the questions about what will come do not count them. */
+  /** Removes rejected lines from the questions that only concern imported rows. */
   forget(lines: ReadonlySet<number>): void {
     const questions = new Set(this.askedOfLines.flatMap(own => (lines.has(own.line) ? own.question : [])))
     for (const question of questions) {
@@ -55,18 +55,18 @@ export class Reading {
     }
   }
 
-  /** Whether somebody has answered a question, which may not have come up. */
+  /** Whether the user has answered a question, even one that was not raised. */
   isAnswered = (id: ImportQuestionId): boolean => this.given[id] !== undefined
 
-  /** Whether somebody has given this answer. */
+  /** Whether the user chose this answer. */
   isAnsweredWith = <Id extends ImportQuestionId>(id: Id, answer: ImportAnswerTo<Id>): boolean => this.given[id] === answer
 
-  /** Notes that a question concerns one more thing. */
+  /** Records another occurrence of a question. */
   ask<Id extends ImportQuestionId>(id: Id, example: string): ImportAnswerTo<Id> {
     return this.askAbout(id, example, {}).answer as ImportAnswerTo<Id>
   }
 
-  /** As `ask`, where each value has a question of its own. `named` gives its further answers with their words. */
+  /** Like `ask`, but with a separate question for each value. `named` returns additional answers with their labels. */
   askAbout(
     id: ImportQuestionId,
     example: string,
@@ -81,7 +81,7 @@ export class Reading {
       named?(): [string, string][]
       usual?: string | undefined
       own?: readonly string[] | undefined
-      /** The file speaks against the usual answer, so somebody must give one. */
+      /** The file casts doubt on the default, so an explicit answer is required. */
       isInDoubt?: boolean
     },
   ): ImportQuestion {
@@ -107,7 +107,7 @@ export class Reading {
     }
     if (!countsRows.includes(id) || this.line === 0 || this.lastLines.get(key) !== this.line) question.count++
     this.lastLines.set(key, this.line)
-    // An answer that the question does not have, such as a mistyped agency, must not turn into the usual one.
+    // An invalid answer, such as a mistyped agency, must not fall back to the default.
     question.isOpen ||= given === undefined ? isInDoubt : !question.answers.includes(given)
     const shown = shortened(example)
     if (ofWhatComes.includes(id)) this.askedOfLines.push({ line: this.line, question, shown })

@@ -42,12 +42,12 @@ export type ImportRejectionReason =
   | 'order-discount'
   | RefusedEntry['reason']
 
-/** A row that cannot come in. A reader throws it. */
+/** Thrown by a reader for a row that cannot be imported. */
 export class Rejection {
   line = 0
-  /** For a row of tickets, as far as it could be read. `owner` is its order's number, or else its buyer. */
+  /** The readable details of a ticket row. `owner` is the order number, or the buyer if there is none. */
   sale?: { performance: string; tickets: number; minor: number; currency: string; owner?: string | undefined }
-  /** Its buyer, and whoever else has its place or barcode. */
+  /** The row's buyer, and the other holder of its place or barcode. */
   buyers?: [own: string, other: string]
   constructor(
     readonly reason: ImportRejectionReason,

@@ -7,10 +7,10 @@ import type { ImportField } from './fields'
 import { type Reading, shortened } from './reading'
 import { Rejection } from './rejection'
 
-/** A run that has begun so long ago may still be in a programme. */
+/** A run that began this long ago may still be listed in a programme. */
 const recentMs = 31 * 86_400_000
 
-/** One row by its fields. A value that cannot be read throws a `Rejection`; an empty one is undefined. */
+/** Accesses one row by field. An unreadable value throws a `Rejection`, and an empty one is undefined. */
 export class Row<K extends ImportKind> {
   constructor(
     private readonly cells: readonly string[],
@@ -20,24 +20,24 @@ export class Row<K extends ImportKind> {
     private readonly order: DateOrder,
   ) {}
 
-  /** All its cells, also those that are not read. */
+  /** All cells, including those in unmapped columns. */
   whole = (): string => this.cells.join('\n')
 
-  /** Whether any column is this field. */
+  /** Whether any column is mapped to this field. */
   has = (field: ImportField<K>): boolean => this.columns.has(field)
 
-  /** The filled cells of all columns that are this field. */
+  /** The non-empty cells of all columns mapped to this field. */
   all(field: ImportField<K>): string[] {
     return this.columns.get(field)?.flatMap(column => this.cells[column] || []) ?? []
   }
 
-  /** The same, with the heading of each. */
+  /** Like `all`, but with each cell's heading. */
   headed(field: ImportField<K>): { heading: string; cell: string }[] {
     const columns = this.columns.get(field)?.filter(column => this.cells[column]) ?? []
     return columns.map(column => ({ heading: this.headings[column] ?? '', cell: this.cells[column] ?? '' }))
   }
 
-  /** In one line. */
+  /** The first non-empty cell, as a single line. */
   text(field: ImportField<K>): string | undefined {
     return this.all(field)[0]?.replaceAll('\n', ' ')
   }
@@ -50,10 +50,13 @@ export class Row<K extends ImportKind> {
     return said === 'none' ? undefined : said === 'yes'
   }
 
-  /** Whether a column of the field has a mark, such as a yes or a date. */
+  /** Whether any column for the field contains a mark, such as a yes or a date. */
   isMarked = (field: ImportField<K>): boolean => this.all(field).some(isMark)
 
-  /** Whether it is marked as cancelled. Words such as `1 of 4` or `reinstated` are `unclear`, each with its heading. */
+  /**
+   * Whether the row is marked as cancelled. Values such as `1 of 4` or `reinstated` are returned in `unclear`, with their
+   * headings.
+   */
   cancellation(): { isCertain: boolean; unclear: string[] } {
     const marks = this.as<'tickets'>()
       .headed('isCancelled')
@@ -72,7 +75,7 @@ export class Row<K extends ImportKind> {
     throw new Rejection('number', cell)
   }
 
-  /** That of the column `currency`, of the sum's own sign, or else the usual one. */
+  /** Taken from the `currency` column, then from the amount's symbol, and otherwise the default. */
   currency(sum = '', usual = this.reading.venue.currency): string {
     const named = this.columns.get('currency')?.map(column => this.cells[column])[0]
     if (!named) return (/\d/.test(sum) && currencyIn(sum)) || usual
@@ -89,7 +92,7 @@ export class Row<K extends ImportKind> {
     return minor
   }
 
-  /** The text of a performance's day or time. It asks whether a time such as `7.30` is in the evening. */
+  /** The text of a performance's date or time. Asks whether a time such as `7.30` is in the evening. */
   clock(field: ImportField<K>): string | undefined {
     const text =
       field === 'start'
@@ -100,18 +103,18 @@ export class Row<K extends ImportKind> {
               (_, hours, minutes, whole) => `${hours ?? whole}:${minutes ?? '00'}`,
             )
             ?.replace(/^\d\d?\.3$/, '$&0')
-    // A spreadsheet makes `07:30` of a typed `7:30`, and `19.3` of `19.30`.
+    // Spreadsheets turn `7:30` into `07:30`, and `19.30` into `19.3`.
     const early = field === 'start' ? /(?<=^|\s)[1-9][:.]\d\d$/ : /(?<=^|\s)(0?[1-8]|9)[:.]\d\d$/
     const late = field === 'time' && this.reading.hasHalfDays ? /^1[01][:.]\d\d$/ : early
     return text?.replace(early.test(text) ? early : late, time => {
-      // Schools come at half past nine, and children at eleven, so these hours have questions of their own.
+      // Schools' shows start at half past nine and children's shows at eleven, so these hours get separate questions.
       const [about] = /^(9|1[01])/.exec(time) ?? []
       const usual = about?.length === 2 ? 'am' : 'pm'
       return this.reading.askAbout('early-time', time, { about, usual }).answer === 'pm' ? `${time}pm` : time
     })
   }
 
-  /** The same row without the minus signs of these fields; undefined if they have none. */
+  /** A copy of the row with the minus signs removed from these fields, or undefined if there are none. */
   reversed(fields: readonly ImportField<K>[]): Row<K> | undefined {
     const columns = fields.flatMap(field => this.columns.get(field) ?? [])
     const cells = this.cells.map((cell, n) => (columns.includes(n) ? withoutMinus(cell) : cell))
@@ -119,14 +122,17 @@ export class Row<K extends ImportKind> {
     return isNegative ? new Row(cells, this.headings, this.columns, this.reading, this.order) : undefined
   }
 
-  /** Its tickets by their prices: from a column for each, whose heading may have the price, or from a cell such as `2 x Adult, 1 x Child`. */
+  /**
+   * The row's tickets by price type, read from one column per type (whose heading may include the price) or from a cell
+   * such as `2 x Adult, 1 x Child`.
+   */
   party(): { priceName: string; count: number; price?: string | undefined }[] {
     const row = this.as<'tickets'>()
     const [counted, named] = [partyIn(row.text('quantity')), partyIn(row.text('priceName'))]
     if (counted.length > 0) return counted
     const [quantity, cell = ''] = [Number(row.text('quantity')), row.text('priceName')]
     const each = cell.split(quantity > 2 ? / ?[+/,] ?/ : / ?\+ ?/)
-    // `Adult + Carer` is one ticket of each, and `2 Adult` two, if the row has so many.
+    // `Adult + Carer` means one of each and `2 Adult` means two, provided the row's quantity matches.
     if (quantity > 1 && each.length === quantity && !/\d/.test(cell))
       return each.map(priceName => ({ priceName, count: 1 }))
     if (quantity > 1 && named[0]?.count === quantity) return named
@@ -139,19 +145,19 @@ export class Row<K extends ImportKind> {
     })
   }
 
-  /** The number of its tickets. */
+  /** The number of tickets in the row. */
   tickets(): number | undefined {
     const [row, party] = [this.as<'tickets'>(), this.party()]
     const counted = party.length > 0 ? sum(party.map(group => group.count)) : undefined
     const said =
       counted !== undefined && /\p{L}/u.test(row.text('quantity') ?? '') ? counted : row.count('quantity')
-    // `Tickets` may count only those at the full price.
+    // `Tickets` might count only full-price tickets.
     if (said && counted && counted > said && row.text('people'))
       throw new Rejection('how-many', `${said} + ${counted}`)
     return said ?? counted
   }
 
-  /** A day without a year gets the nearest year in which it is one of these days. */
+  /** Completes a date that has no year, using the nearest year in which it falls on one of `days`. */
   inYearOf(cell: string, days: readonly string[]): string {
     const year = new Date(this.reading.venue.nowMs).getUTCFullYear()
     const dated = [year, year + 1, year - 1].flatMap(candidate => withYear(cell, candidate) ?? [])
@@ -159,7 +165,7 @@ export class Row<K extends ImportKind> {
     return known.find(date => fitsWeekday(date, this.order)) ?? known[0] ?? cell
   }
 
-  /** A day without a year is the next such day, unless its weekday shows that it may be over, or it is only just past. */
+  /** Resolves a date with no year to its next occurrence, unless it has only just passed or its weekday suggests a past year. */
   inNextYear(cell: string): string {
     const year = new Date(this.reading.venue.nowMs).getUTCFullYear()
     const today = localAt(this.reading.venue.nowMs, this.reading.venue.timeZone).slice(0, 10)
@@ -180,7 +186,7 @@ export class Row<K extends ImportKind> {
     return this.reading.ask('past-weekday', example) === 'past' ? fitting[0] : next.replace(/^\S+ /, '')
   }
 
-  /** When it was sold. A day without a year is the last such day. */
+  /** The time of sale. A date with no year resolves to its most recent occurrence. */
   soldAt(): string | undefined {
     const cell = this.as<'tickets'>().text('soldAt')
     const today = localAt(this.reading.venue.nowMs, this.reading.venue.timeZone).slice(0, 10)
@@ -191,17 +197,17 @@ export class Row<K extends ImportKind> {
     return this.instant(last ?? cell, '12:00')
   }
 
-  /** A day without a year is the first such day from `day` on. */
+  /** Resolves a date with no year to its first occurrence on or after `day`. */
   notBefore(cell: string, day: string): string {
     const year = Number(day.slice(0, 4))
     const dated = [year, year + 1].flatMap(candidate => withYear(cell, candidate) ?? [])
     return dated.find(date => (dayIn(date, this.order) ?? '') >= day) ?? cell
   }
 
-  /** The same row, read as one of another kind. The fields that it lacks are empty. */
+  /** Views the row as another kind. Fields that it lacks are empty. */
   as = <Other extends ImportKind>() => this as unknown as Row<Other>
 
-  /** @param usualTime for a day without a time */
+  /** @param usualTime the default for a date without a time */
   instant(cell: string | undefined, usualTime?: string): string | undefined {
     if (cell === undefined) return undefined
     const { timeZone } = this.reading.venue
@@ -213,18 +219,18 @@ export class Row<K extends ImportKind> {
   }
 }
 
-/** Reads one kind. `read` answers undefined for a row that is left out, after it has asked why. */
+/** Reads one kind of list. `read` returns undefined for a skipped row, after raising a question that explains why. */
 export interface RowReader<K extends ImportKind, Entry> {
-  /** The fields that have dates, and those whose sums a total may have. */
+  /** The date fields, and the amount fields that a totals row may add up. */
   dates: ImportField<K>[]
   sums?: ImportField<K>[]
-  /** @param column gives all filled cells of a field */
+  /** @param column returns all non-empty cells of a field */
   begin(
     reading: Reading,
     column: (field: ImportField<K>) => string[],
     rows: readonly Row<K>[],
   ): (row: Row<K>) => Entry | Entry[] | undefined
-  /** Sees all entries at the end, and puts them in the order in which the venue must get them. */
+  /** Called at the end with all entries, to sort them into the order in which they must be imported. */
   finish?<Read extends { entry: Entry }>(
     rows: Read[],
     reading: Reading,

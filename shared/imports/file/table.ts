@@ -8,30 +8,30 @@ import { oneBelowTheOther, underAllHeadings } from './blocks'
 import { calendarSheet } from './calendar'
 import { knownHeadings } from './columns'
 
-/** A file as rows under headings. A calendar is one too. */
+/** A file as headings and rows. Calendars are converted to this form too. */
 export interface ImportTable {
   /** A heading is empty where the file has none. */
   headings: string[]
   /** The lines above the headings. */
   titles: SheetLine[]
   rows: SheetLine[]
-  /** The last row breaks off. */
+  /** The last row is truncated. */
   isCut: boolean
-  /** The name of its sheet, and those of all sheets of its workbook that have anything. */
+  /** The name of this sheet, and the names of all non-empty sheets in the workbook. */
   sheet: string
   sheets: string[]
 }
 
-/** Each sheet of a workbook is an import of its own. */
+/** Each sheet of a workbook is a separate import. */
 export const nameWithSheet = (fileName: string, { sheet, sheets }: ImportTable): string =>
   sheets.length > 1 ? `${fileName} (${sheet})` : fileName
 
-/** Titles above the headings are passed over, up to so many lines. */
+/** The maximum number of title lines skipped above the headings. */
 const titlesAtMost = 30
 
 /**
- * Recognises a file's form by its content.
- * @param wanted the name of a workbook's sheet. Without it, the one with the most known headings is read
+ * Detects a file's format from its content.
+ * @param wanted the name of a workbook sheet. Defaults to the sheet with the most known headings
  * @throws UnreadableFile
  */
 export function openTable(bytes: Uint8Array, wanted?: string): ImportTable {
@@ -73,7 +73,10 @@ function textSheet(text: string): Sheet {
   return delimitedSheet(text, cells => knownHeadings(cells) > 1)
 }
 
-/** The line with the most known headings. A row may have such words too, but beside dates and sums. `at` is -1 if no line has one. */
+/**
+ * Finds the line with the most known headings. Data rows can contain the same words, but alongside dates and amounts.
+ * `at` is -1 if no line has any.
+ */
 function headed(sheet: Sheet) {
   const counts = sheet.lines
     .slice(0, titlesAtMost)
@@ -85,7 +88,7 @@ function headed(sheet: Sheet) {
 const footer =
   /^\W*(page \d+( of \d+|\/\d+)?$|seite \d+|end of (report|list|file)|(report |list )?(generated|printed|exported|created|run|erstellt|gedruckt) (on |at |by |am |\d)|\d[\d,.]* (records?|rows?|customers|contacts|datensätze)\b|(total|number of) (records|rows|customers|patrons|contacts|members|performances)\b)/i
 
-/** What a report prints at the end of a page. */
+/** Detects a report's page footer. */
 const isFooter = (cells: readonly string[]) =>
   footer.test(cells.find(Boolean) ?? '') && cells.filter(Boolean).length <= 2
 
@@ -107,7 +110,7 @@ const cleanLine = ({ number, cells, isStruck }: SheetLine): SheetLine => ({
   isStruck,
 })
 
-/** A cell without invisible signs, and without the marks that keep it text in a spreadsheet. */
+/** Strips invisible characters, and the markers that make a spreadsheet treat a cell as text. */
 const cleaned = (cell: string): string =>
   cell === ''
     ? cell
@@ -118,7 +121,7 @@ const cleaned = (cell: string): string =>
         .trim()
         .replace(/^="(.*)"$|^'(?=[=+\-@\d])/, '$1')
         .replace(/^(NULL|N\/A|#N\/A|n\/a|-+|–)$/, '')
-        // A database has these for no date.
+        // Databases use these as null dates.
         .replace(
           /^(0000-00-00|00[./]00[./]0000|19[07]0-01-01|01[./]01[./]19[07]0|1899-12-30|30[./]12[./]1899)( 00:00\S*)?$/,
           '',

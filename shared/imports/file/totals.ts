@@ -10,14 +10,14 @@ import type { ImportTable } from './table'
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
 const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstanding)\b/
 
-/** Below a list, such a row counts something, and need not be the sum of the rows above it. */
+/** Summary rows below a list, which need not equal the sum of the rows above. */
 const summary =
   /^((tickets|seats|places) (sold|left|remaining|available)|sold so far|[bc] f(wd)?|(brought|carried) (forward|over)|capacity|ubertrag)$/
 const wayBelowTotal = /^(cash|cards?|che(que|ck)s?|bacs|bar|karte)$/
 const labelOf = ({ cells }: SheetLine) => folded(cells.find(Boolean) ?? '')
 const isSummary = (row: SheetLine) => [summary, wayBelowTotal].some(pattern => pattern.test(labelOf(row)))
 
-/** A sum without a word is compared with no more rows than this, so that a long list of bare figures is read quickly. */
+/** The maximum number of rows compared with an unlabelled total, so that long lists of bare figures stay fast to read. */
 const blockAtMost = 2_000
 
 function minorAt({ cells }: SheetLine, column: number, currency: string): number | undefined {
@@ -26,7 +26,7 @@ function minorAt({ cells }: SheetLine, column: number, currency: string): number
   return minor && withoutMinus(cell) !== cell ? -minor : minor
 }
 
-/** The rows that add others up. @param fields those whose columns have sums of money */
+/** Finds the totals rows. @param fields the fields that hold amounts of money */
 export function totalsIn(
   { rows, isCut }: ImportTable,
   match: ColumnMapping,
@@ -37,7 +37,7 @@ export function totalsIn(
   const isNamedSum = ({ cells }: SheetLine) =>
     sumWords.test(folded(cells.find(Boolean)?.replace(/(?<=: ?\d+) \p{L}+$/u, '') ?? '')) &&
     cells.filter(cell => /\p{L}{4}/u.test(cell)).length < 2
-  /** Its cells that are no figures. */
+  /** The row's non-numeric cells. */
   const labelsOf = ({ cells }: SheetLine) =>
     cells.filter((cell, n) => cell && (/\p{L}{4}/u.test(cell) || (match[n] && !summed.includes(match[n]))))
   const columnsWith = (those: readonly string[]) =>
@@ -49,12 +49,12 @@ export function totalsIn(
     if (isNamedSum(row)) return true
     if (fields.length === 0) return false
     if (summary.test(labelOf(row))) return true
-    // Elsewhere, `Cash` may be a sale at the door.
+    // Anywhere but below a total, `Cash` may be a sale at the door.
     if (wayBelowTotal.test(labelOf(row)) && totals.size > 0 && since.length === 0)
       return row.cells.filter(Boolean).length === 2
     const [label, other] = labelsOf(row)
     if (label) return !other && sumWordIn.test(folded(label))
-    // Sums without a word end the file or a block, or else add up the rows above them.
+    // An unlabelled row is a total if it ends the file or a block, or equals the sum of the rows above.
     if (!next) return !isCut && rows.length > 1
     const above = since.length > blockAtMost ? [] : since.filter(row => columns.some(n => row.cells[n]))
     const isLast = next.cells.filter(Boolean).length === 1 && labelsOf(next).length === 1
@@ -71,8 +71,8 @@ export function totalsIn(
 }
 
 /**
- * A total is that of the rows since the last one, or of all rows. It may have only the lines that are `counted` as valid, or be
- * one that the till has `derived`, as it does a balance from a card's value.
+ * A total covers either the rows since the previous total or all rows. It may include only the valid lines (`counted`),
+ * or match a figure that the till has `derived`, such as balances worked out from card values.
  */
 export function checkSums(
   reading: Reading,
@@ -85,7 +85,7 @@ export function checkSums(
   columns: { money: readonly number[]; counts: readonly number[] },
 ): void {
   const { currency } = reading.venue
-  // Where a row says its number in words, such as `2 + 1`, the column has no sum to compare.
+  // Skip a column if any row gives its count as text, such as `2 + 1`, since it cannot be summed.
   const counts = columns.counts.filter(n => lines.every(({ cells }) => /^-?\d*$/.test(cells[n] ?? '')))
   for (const column of sums.size > 0 ? [...columns.money, ...counts] : []) {
     const isCount = counts.includes(column)

@@ -33,7 +33,7 @@ it.each([
   ])
 })
 
-it('names each row that a spreadsheet has spoiled or that breaks off, and asks about what is unclear', () => {
+it('reports each corrupted or truncated row, and asks about ambiguous values', () => {
   const rows = [
     '8.1E+17,5,',
     '2027-01-02,5,',
@@ -68,7 +68,7 @@ it.each([
   expect(instantIn(cell, 'day-first', 'Europe/Berlin')?.slice(0, 16)).toBe(instant)
 })
 
-it('keeps two people of one name apart, joins one who stands twice, and gives an address to one person', () => {
+it('keeps namesakes apart, merges duplicates, and gives each email address to only one person', () => {
   const { entries, asked } = read(
     [
       'Vorname;Name;Adresse;Kontakt;Newsletter',
@@ -113,7 +113,7 @@ it.each([
   'Name,Email,Phone,Address,Post consent,Post consent date\n=cmd(),a@example.org,+49 30 555,"Weg 1\nKiel",yes,2020-01-01',
   'Event,Date,End,Location,Capacity,Price\nGala,27.3.2027 22:00,1:00,Yard,80,free',
   'Code,Discount,Max uses,Used\nA,10%,5,2\nB,€5,,',
-])('writes what it reads: %j', text => {
+])('round-trips %j', text => {
   const { found } = read(text)
   const written = csvOf(found, venue)
   expect(written).not.toMatch(/[,\n]=/)
@@ -121,7 +121,7 @@ it.each([
   expect([again.found, again.reasons, found.entries.length > 0]).toEqual([found, [], true])
 })
 
-it('reads what a card has left, and what has switched a code or a customer off', () => {
+it('reads a card’s remaining balance, and whether a code or customer has been deactivated', () => {
   const left = (text: string) =>
     read(text).entries.map(entry => ('isCancelled' in entry ? 'off' : 'balanceMinor' in entry && entry.balanceMinor))
   const states = 'Gift card,Amount,Status\nA1,50,Unused\nA2,25,Redeemed\nA3,20,Partially redeemed\n'
@@ -149,7 +149,7 @@ it('reads what a card has left, and what has switched a code or a customer off',
   })
 })
 
-it('takes no price for a time, and no archive for an empty file', () => {
+it('does not mistake a price for a time, or an archive for an empty file', () => {
   for (const heading of ['Performance starts', 'Lights down'])
     expect(
       read(`Show,Date,Adult,Other,${heading}\nCats,20/07/2027,15.00,18.50,7.30pm\n`).entries,
@@ -157,7 +157,7 @@ it('takes no price for a time, and no archive for an empty file', () => {
   expect(() => read(zipSync({ 'customers.csv': strToU8('Name') }))).toThrow('archive')
 })
 
-it('keeps a no to its own channel, and a voucher to its meaning', () => {
+it('applies an opt-out only to its own channel, and preserves a voucher’s meaning', () => {
   const [bo] = read(
     'Name,Email,Newsletter,Do not call\nBo Lind,bo@example.org,Yes,Yes\nTotal: 1 customer\n',
   ).entries
@@ -174,7 +174,7 @@ it('keeps a no to its own channel, and a voucher to its meaning', () => {
   })
 })
 
-it('ends a card with the last day of a month, however that is written', () => {
+it('expires a card on the last day of the month, however the month is written', () => {
   const ends = ['02/28', 'Feb 2028', '2028-02', 'Feb-28', '02.2028']
   const { entries } = read(['Code,Balance,Use by', ...ends.map((end, n) => `C${n},5,${end}`), ''].join('\n'))
   expect(entries).toMatchObject(ends.map(() => ({ until: '2028-02-29T22:59:00.000Z' })))
@@ -188,7 +188,7 @@ it('reads a tick as a yes and “unknown” as no answer, and keeps the county',
   ])
 })
 
-it('takes a customer’s state for a no where it is one', () => {
+it('treats a customer’s status as an opt-out where it implies one', () => {
   const { entries } = read(
     'Name,Newsletter,No emails,Status\nA Roe,Y,Y,Active\nB Roe,Y,,Deceased\nC Roe,Y,,Lapsed\n',
   )
@@ -197,7 +197,7 @@ it('takes a customer’s state for a no where it is one', () => {
   )
 })
 
-it('reads a house number, a column of mixed contacts, an odd consent, and a no in a note', () => {
+it('reads a house number, a column of mixed contact details, an unclear consent and an opt-out in a note', () => {
   const { entries, asked, reasons } = read(
     [
       'Patron #,Name,Street,House no,Contact,Newsletter,Comments',
@@ -245,13 +245,13 @@ it.each([
   else expect(entries).toMatchObject([{ balanceMinor: left }])
 })
 
-it('takes a gift card’s last row for its balance, if the manager says so', () => {
+it('uses a gift card’s last row as its balance if the manager chooses to', () => {
   const file = 'Gift card,Balance\nG1,75\nG1,32\n'
   expect(read(file).reasons).toEqual(['2 other-values', '3 other-values'])
   expect(read(file, { ledger: 'last' }).entries).toMatchObject([{ balanceMinor: 32_00 }])
 })
 
-it('notices a telephone number whose zero a spreadsheet has dropped', () => {
+it('detects a telephone number whose leading zero was dropped by a spreadsheet', () => {
   const text = 'Name,Phone\nAnn Lee,1715550123\n'
   expect([read(text).asked, read(text, { 'phone-zeros': 'pad' }).entries]).toMatchObject([
     { 'phone-zeros': 1 },

@@ -26,16 +26,16 @@ const readers: { [K in ImportKind]: RowReader<K, ImportEntry<K>> } = {
   vouchers: voucherReader,
 }
 
-/** What a file says, before the venue is asked what it has. */
+/** The parsed contents of a file, before they are compared with the venue's data. */
 export interface Understood {
   found: ImportEntries
-  /** The line of each entry. */
+  /** The line number of each entry. */
   lines: number[]
-  /** Its rows, without those of sums. Each is an entry, is rejected, or is left out by a question. */
+  /** The number of rows, excluding totals. Each one becomes an entry, is rejected, or is skipped because of a question. */
   read: number
   rejected: Rejection[]
   questions: ImportQuestion[]
-  /** Without these fields nothing is read. */
+  /** Required fields that are missing. If there are any, nothing is read. */
   missing: ImportField[]
 }
 
@@ -94,7 +94,7 @@ export function understand(
   for (const [line, rejection] of reading.ifAllFail)
     if (!answered.has(line)) rejected.push(Object.assign(rejection, { line }))
   rejected.sort((a, b) => a.line - b.line)
-  // One line may have become several rows. It comes in whole, or not at all.
+  // A line can expand into several rows. It is imported either completely or not at all.
   const rejectedLines = new Set(rejected.map(rejection => rejection.line))
   taken = taken.filter(row => !rejectedLines.has(row.line))
   reading.forget(rejectedLines)
@@ -115,14 +115,15 @@ export function understand(
       counts: columnsOf({ ...table, match }, 'quantity'),
     },
   )
-  // Without a balance, what is left on a card rests on all its columns. A further balance may be the right one.
+  // Without a balance column, any column may affect a card's balance. With one, a second balance column may be the
+  // correct one.
   for (const { heading, tells, hasSums } of unreadColumns(plain, plain.match))
     if (
       kind === 'gift-cards' &&
       (columns.has('balance') ? hasSums && /bal/i.test(heading) : tells || hasSums)
     )
       reading.askAbout('telling-columns', heading, { isInDoubt: true })
-    // Without prices, any other sum may be a part of a row's total.
+    // Without a price column, any other amount may be part of a row's total.
     else if (tells || (kind === 'tickets' && hasSums && !columns.has('price')))
       reading.ask('telling-columns', heading)
     else reading.ask('unread-columns', heading)
@@ -133,7 +134,7 @@ export function understand(
   return { found, lines, read: new Set(rows.map(row => row.number)).size, rejected, questions, missing }
 }
 
-/** @throws Rejection for a value that the venue cannot keep, such as a text that is too long */
+/** @throws Rejection for a value that cannot be stored, such as text that is too long */
 function fitting(kind: ImportKind, entry: ImportEntry): ImportEntry {
   const path = entryShapes[kind].safeParse(entry).error?.issues[0]?.path
   if (!path) return entry
@@ -144,7 +145,7 @@ function fitting(kind: ImportKind, entry: ImportEntry): ImportEntry {
   )
 }
 
-/** One date such as `25/03/2027` settles the order for the whole file. */
+/** A single date such as `25/03/2027` determines the date order for the whole file. */
 function dateOrder(
   reading: Reading,
   { shown, doubtful }: ReturnType<typeof ordersIn>,

@@ -2,10 +2,10 @@ import { strToU8, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { plan, read } from '../../testing/list-sheets'
 
-/** The format of a whole number. Here its font is struck through. */
+/** The format for whole numbers, which here uses a strikethrough font. */
 const struck = 1
 
-/** A workbook of one sheet. A number comes with the id of its format. */
+/** Builds a single-sheet workbook. Each number is paired with its format id. */
 function workbook(rows: (string | [number, number])[][]) {
   const formats = [14, 20, 9, 164, 17, struck, 2, 165, 166]
   const cell = (value: string | [number, number]) =>
@@ -41,7 +41,7 @@ it('reads the times and percentages of a workbook', () => {
   expect(vouchers.asked).toEqual({ 'plain-discount': 'open', 'no-limit': 2 })
 })
 
-it('reads a code with the zeros and the letters that its format shows', () => {
+it('reads a code with the zeros and letters added by its format', () => {
   const cards = workbook([
     ['Gift card', 'Balance'],
     [
@@ -56,7 +56,7 @@ it('reads a code with the zeros and the letters that its format shows', () => {
   expect(read(cards).entries).toMatchObject([{ code: '0008801' }, { code: 'LT-0072' }])
 })
 
-it('asks about a row that is struck through, and ends a card with the month that its cell shows', () => {
+it('asks about a struck-through row, and expires a card at the end of the month shown in its cell', () => {
   const cards = workbook([
     ['Gift card', 'Balance', 'Expiry'],
     ['X301', [5, 0], [46_539, 17]],
@@ -66,7 +66,7 @@ it('asks about a row that is struck through, and ends a card with the month that
   expect(read(cards).entries).toMatchObject([{ until: '2027-06-30T21:59:00.000Z' }, { isCancelled: true }])
 })
 
-it('reads a formula’s sum as its cell shows it', () => {
+it('reads a formula’s result as displayed', () => {
   const cards = workbook([
     ['Gift card', 'Balance'],
     ['X301', [50 / 3, 2]],
@@ -74,7 +74,7 @@ it('reads a formula’s sum as its cell shows it', () => {
   expect(read(cards).entries).toMatchObject([{ balanceMinor: 16_67 }])
 })
 
-it('keeps a cell’s currency, and takes no number of sixteen digits for a code', () => {
+it('keeps a cell’s currency, and does not accept a sixteen-digit number as a code', () => {
   const { entries, reasons } = read(
     workbook([
       ['Gift card', 'Balance'],
@@ -88,7 +88,7 @@ it('keeps a cell’s currency, and takes no number of sixteen digits for a code'
   expect([entries, reasons]).toMatchObject([[{ balanceMinor: 20_00, currency: 'GBP' }], ['3 spoiled']])
 })
 
-it('asks about a time that a spreadsheet has put into the morning, and reads 7.30 as its cell shows it', () => {
+it('asks about a time that a spreadsheet turned into a morning time, and reads 7.30 as displayed', () => {
   const programme = workbook([
     ['Show', 'Date', 'Time'],
     ['Gala', [46_473, 14], [0.3125, 20]],

@@ -102,7 +102,7 @@ const columnsOf: { [K in ImportKind]: ExportColumn<K>[] } = {
   ],
 }
 
-/** A column for each such price that one of these performances has. */
+/** One column for each price of this kind used by any of these performances. */
 const priceColumns = (
   entries: readonly ImportEntry<'events'>[],
   field: 'partPrices' | 'otherPrices',
@@ -116,7 +116,7 @@ const priceColumns = (
     },
   ])
 
-/** An agency fills in the barcode and the buyer of what it sells. */
+/** An agency fills in the barcode and buyer for each ticket it sells. */
 export const notInQuota = [
   'Status',
   'Sold at',
@@ -127,7 +127,7 @@ export const notInQuota = [
   'Scanned',
 ]
 
-/** Entries as a CSV file that an import reads. An entry of tickets has one ticket here. */
+/** Writes entries as a CSV file that can be imported again. Each ticket entry holds a single ticket here. */
 export function csvOf(found: ImportEntries, venue: VenueTerms, without: readonly string[] = []): string {
   const { kind, entries } = found
   const further =

@@ -6,7 +6,7 @@ export type TranslatedQuestionTexts = Catalogue['importsText']['questions']
 
 export const rows = (n: number) => counted(n, 'Zeile', 'Zeilen')
 
-/** What the trial of a list of tickets asks. */
+/** The questions in the import preview for a ticket list. */
 export const ticketQuestions = {
   unticked: {
     ask: n => `Ohne Eintrag, der eine Zahlung zeigt: ${rows(n)}. Was sind sie?`,

@@ -3,7 +3,7 @@ import { type TranslatedQuestionTexts, rows, ticketQuestions } from './import-ti
 
 const shows = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
 
-/** What the trial of an import asks. */
+/** The questions in the import preview. */
 export const questions: TranslatedQuestionTexts = {
   ...ticketQuestions,
   'date-order': {

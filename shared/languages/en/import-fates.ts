@@ -1,6 +1,6 @@
 import type { ImportOutcome } from '../../imports/fates'
 
-/** What the trial of an import says becomes of a row. */
+/** The outcome of a row, as shown in the import preview. */
 export const fates: Record<ImportOutcome, string> = {
   new: 'New',
   namesake: 'New, beside somebody of the same name',

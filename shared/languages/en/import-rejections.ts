@@ -1,6 +1,6 @@
 import type { ImportRejectionReason } from '../../imports/file/rejection'
 
-/** Why the trial of an import rejects a row. */
+/** Why the import preview rejects a row. */
 export const rejected: Record<ImportRejectionReason, (value: string, buyer: string, other: string) => string> = {
   cut: () => 'The file breaks off in this row. Save or download it again.',
   'more-cells': value => `It has more cells than there are headings, such as “${value}”.`,

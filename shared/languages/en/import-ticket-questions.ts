@@ -2,14 +2,14 @@ import type { ImportAnswerTo, ImportQuestionId } from '../../imports/file/questi
 import { speaksOfPart } from '../../imports/part-paid'
 import { counted } from './format'
 
-/** `ask` takes the number of rows that the question concerns, and the value that it is about. */
+/** `ask` takes the number of affected rows and the value in question. */
 export type ImportQuestionTexts = {
   [Id in ImportQuestionId]: { ask(n: number, about?: string): string; answers: Record<ImportAnswerTo<Id>, string> }
 }
 
 export const rows = (n: number) => counted(n, 'row')
 
-/** What the trial of a list of tickets asks. */
+/** The questions in the import preview for a ticket list. */
 export const ticketQuestions = {
   unticked: {
     ask: n => `With nothing that shows a payment: ${rows(n)}. What are they?`,

@@ -1,7 +1,7 @@
 import { count, counted } from './format'
 import { type ImportQuestionTexts, rows, ticketQuestions } from './import-ticket-questions'
 
-/** What the trial of an import asks. */
+/** The questions in the import preview. */
 export const questions: ImportQuestionTexts = {
   ...ticketQuestions,
   'date-order': {

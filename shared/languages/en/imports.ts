@@ -42,11 +42,11 @@ const unreadable: Partial<Record<Unreadable, (figure: number) => string>> = {
   'open-quote': line => `A quotation mark in line ${count(line)} is never closed. The file may be cut off.`,
 }
 
-/** Lists from another system, in and out. */
+/** Text for importing and exporting lists. */
 export const importsText = {
   title: 'Import and export',
   intro: 'Bring your lists from another system. You see a trial before anything changes.',
-  /** Begins the note of an imported order. */
+  /** The prefix of an imported order's note. */
   oldOrder: (number: string) => `Old order ${number}`,
   agencyOrder: (agency: string, number: string) => `Order ${number} at ${agency}`,
   paidAtAgency: (minor: number, currency: string) =>
@@ -221,7 +221,7 @@ export const importsText = {
   splitOff: (n: number) => `${count(n)} of them collected apart, in another order`,
   alsoExchanged: (n: number) => `and ${count(n)} exchanged for other places, which its order shows`,
   draft: 'draft',
-  /** What stands below the rows of a kind and a fate. */
+  /** The note shown below the rows, keyed by kind and outcome. */
   besides: {
     'tickets kept':
       'The house has refunded, exchanged or changed their orders. If the file is right, change these at the counter.',

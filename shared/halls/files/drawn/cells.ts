@@ -6,20 +6,20 @@ export interface DrawnCell {
   column: number
   text: string
   fill: string | undefined
-  /** The colour of the cell to its left, as in a key. */
+  /** The colour of the cell to its left, as used in a legend. */
   fillBefore?: string | undefined
-  /** It is part of a sum or a key, and names no section. */
+  /** The cell is part of a total or legend, not a section name. */
   isNote?: true
 }
 
-/** A line of a drawing, with its cells sorted by what they are. */
+/** A line of a drawing, with its cells grouped by type. */
 export interface DrawnLine {
   number: number
   row?: string | undefined
   seats: DrawnCell[]
   /** Names of sections, the stage, doors. */
   words: DrawnCell[]
-  /** The column of a label such as `Row A`, or else of the first letter or seat. */
+  /** The column of a label such as `Row A`, falling back to the first letter or seat. */
   begins?: number | undefined
 }
 
@@ -34,7 +34,7 @@ export const numbered = /^(?:([a-z]{1,2})[ -]?|(\d{1,3})[-/](?=\d))?(\d{1,4}[a-z
 
 export const isPillar = ({ text }: DrawnCell): boolean => /^(pillar|column|säule|pfeiler)$/i.test(text)
 export const isAisle = ({ text }: DrawnCell): boolean => /\b(aisle|gang)\b/i.test(text)
-/** Something that the plan shows but does not sell. */
+/** Whether a cell is a fixture, which is shown on the plan but not sold. */
 export const isThing = (cell: DrawnCell): boolean =>
   isPillar(cell) || /\b(door|exit|entrance|eingang|(not)?ausgang|tür|desk|mixer|\w*pult)\b/i.test(cell.text)
 
@@ -42,7 +42,7 @@ export const mayNameSection = (cell: DrawnCell): boolean =>
   !(cell.isNote || isAisle(cell) || isThing(cell) || isStageWord(cell.text)) &&
   !/plan\b|\b(rows?|reihen?|seats?|platz|plätze)\b|[=:]|^#|^(key|legende?)$/i.test(cell.text)
 
-/** The columns from seat to seat. Some people leave every second one blank. */
+/** The number of columns between seats. Some people leave every other column blank. */
 export const stepOf = (lines: readonly DrawnLine[]): number =>
   medianOf(lines.flatMap(({ seats }) => pairsOf(seats).map(([a, b]) => b.column - a.column))) ?? 1
 

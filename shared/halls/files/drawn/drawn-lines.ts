@@ -4,7 +4,7 @@ import { isSumWord, rowNamedBy } from '../words'
 import { type DrawnCell, type DrawnLine, numbered, type DrawnPart } from './cells'
 import { takeSideBlocks } from './side-blocks'
 
-/** A sheet in which a hall is drawn. */
+/** A sheet that contains a drawing of a hall. */
 export interface DrawnSeating extends DrawnPart {
   sideBlocks: DrawnPart[]
 }
@@ -12,14 +12,14 @@ export interface DrawnSeating extends DrawnPart {
 const isMark = (text: string) => /^([a-z]{1,2}|\p{L}|[#♿●○■□*]\uFE0F?)$/iu.test(text)
 const isGap = (text: string) => /^[-_.|=–]*$/.test(text)
 
-/** @returns undefined if the sheet is no drawing of a hall */
+/** @returns undefined if the sheet is not a drawing of a hall */
 export function drawingOf(sheet: Sheet): DrawnSeating | undefined {
   const lines = sheet.lines.map(sorted)
   const sideBlocks = takeSideBlocks(lines)
   for (const block of sideBlocks) takeLetters(block.lines)
   for (const line of lines) {
     line.begins ??= line.seats[0]?.column
-    // A key, such as `x`, `free seat`, or a title with a year.
+    // A legend, such as `x`, `free seat`, or a title with a year.
     if (!line.row && line.seats.length <= line.words.length) takeAsNotes(line)
   }
   const withSeats = () => lines.filter(({ seats }) => seats.length > 0)
@@ -61,7 +61,7 @@ function sorted({ number, cells, fills }: SheetLine): DrawnLine {
   return line
 }
 
-/** A list without headings has few columns, and repeats the beginning of the line above. */
+/** A list without headings has few columns, and each line starts like the one above. */
 function isList(lines: readonly DrawnLine[]): boolean {
   const isNarrow = lines.every(({ seats }) => seats.length <= 4)
   const pairs = pairsOf(lines.map(({ seats }) => seats.map(({ text }) => text)))
@@ -80,7 +80,10 @@ function dropRuler(lines: readonly DrawnLine[]): void {
   if (rulers.length < lines.length / 2) for (const line of rulers) line.seats = []
 }
 
-/** The first column labels the rows if it changes from line to line, and does not go on as the seats beside it do. */
+/**
+ * The first column holds row labels if it changes from line to line and does not continue the numbering of the seats
+ * beside it.
+ */
 function takeLabelColumn(lines: readonly DrawnLine[]): void {
   const column = lines.reduce((least, { seats }) => Math.min(least, seats[0]?.column ?? least), Infinity)
   const labelled = lines.filter(({ seats }) => seats[0]?.column === column && seats.length > 1)
@@ -105,7 +108,10 @@ function takeLabelColumn(lines: readonly DrawnLine[]): void {
   }
 }
 
-/** Among numbers, letters are the row if they stand at an end of its line, or in an aisle that has other letters in each line. */
+/**
+ * Among numbered seats, letters are row labels if they are at either end of the line, or in an aisle with different
+ * letters on each line.
+ */
 function takeLetters(lines: readonly DrawnLine[]): void {
   const isLetters = (cell: DrawnCell | undefined) => cell && /^[a-z]+$/i.test(cell.text)
   const numberedLines = lines.filter(hasNumbers)
@@ -118,7 +124,7 @@ function takeLetters(lines: readonly DrawnLine[]): void {
   }
 }
 
-/** A last column that counts each row's seats. */
+/** Drops a final column that holds each row's seat count. */
 function dropCounts(lines: readonly DrawnLine[]): void {
   const column = lines[0]?.seats.at(-1)?.column
   const counts = ({ seats }: DrawnLine) =>

@@ -2,16 +2,16 @@ import { colourNamedBy, nameOfColour } from '../colours'
 import { isStageWord } from '../words'
 import { type DrawnCell, type DrawnLine, numbered } from './cells'
 
-/** What a drawing says that the colours and the marks of its seats mean. */
+/** A drawing's legend: the meanings of its seat colours and marks. */
 export interface DrawingLegend {
   colours: Map<string | undefined, string>
-  /** By the mark in lower case. */
+  /** Keyed by the lower-case mark. */
   marks: Map<string, string>
-  /** The cells that say so. */
+  /** The cells that make up the legend. */
   cells: Set<DrawnCell>
 }
 
-/** Reads `green = Wheelchair` and `w: Wheelchair` in one cell or two, and a text in or after a cell of the seats' colour. */
+/** Reads `green = Wheelchair` and `w: Wheelchair` from one or two cells, and text in or after a cell with a seat colour. */
 export function keyIn(lines: readonly DrawnLine[], seats: readonly DrawnCell[]): DrawingLegend {
   const key: DrawingLegend = { colours: new Map(), marks: new Map(), cells: new Set() }
   const fills = new Set(seats.map(({ fill }) => fill))
@@ -28,7 +28,7 @@ export function keyIn(lines: readonly DrawnLine[], seats: readonly DrawnCell[]):
     const colour = colourNamedBy(sign)
     const called = colour ? [...fills].filter(fill => nameOfColour(fill) === colour) : []
     if (called.length === 1) return paint(called[0], meaning)
-    // Where seats of several colours have one mark, the mark in a key only carries the colour.
+    // If seats of several colours share one mark, the mark in the legend is only a colour sample.
     const isMark = marks.has(sign.toLowerCase()) && marks.size > 1
     if (isMark) key.marks.set(sign.toLowerCase(), meaning)
     return isMark

@@ -6,7 +6,7 @@ const drawn = (...lines: string[]) => lines.join('\n')
 const zipped = (files: Record<string, string>) =>
   zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])))
 
-describe('a hall that is drawn in cells', () => {
+describe('a hall drawn in cells', () => {
   const expected = ['Hall A: 3 1 | 2 4', 'Hall B: 5 3 1 | 2 4 6']
 
   it.each([
@@ -32,7 +32,7 @@ describe('a hall that is drawn in cells', () => {
     expect([...trial.rejected, ...problemsIn(trial)]).toEqual([])
   })
 
-  it('tells the numbers of rows from those of seats', () => {
+  it('distinguishes row numbers from seat numbers', () => {
     expect(rowsIn(tried(drawn('1,1,2,3,4', '2,1,2,3,4', '3,1,2,3,4')))[2]).toBe('Hall 3: 1 2 3 4')
     expect(rowsIn(tried(drawn('1,2,3,4,5', '6,7,8,9,10')))[1]).toBe('Hall B: 6 7 8 9 10')
   })
@@ -42,7 +42,7 @@ describe('a hall that is drawn in cells', () => {
     expect(rowsIn(tried(file))).toEqual(['Left A: 1 2', 'Right A: 1 2', 'Balkon A: 1 2 3 4'])
   })
 
-  it('letters its rows from the stage, and numbers crosses as answered', () => {
+  it('letters its rows from the stage, and numbers crosses according to the user’s answer', () => {
     const trial = tried(drawn('1,2,3,4,5', 'x,x,,x,x', ',x,,x', ',Bühne'), { numbering: 'odd-left' })
     expect(rowsIn(trial)).toEqual(['Hall B: 3 1 | 2 4', 'Hall A: 1 | 2'])
     expect(trial.plan.fixtures).toMatchObject([{ kind: 'stage' }])
@@ -83,7 +83,7 @@ describe('a workbook', () => {
   const rowA =
     '<row r="3"><c r="B3" t="s"><v>0</v></c><c r="C3"><v>1</v></c><c><v>2</v></c><c r="F3" s="1"><v>3</v></c></row>'
 
-  it('of Excel has a section for each sheet and a zone for each colour', () => {
+  it('from Excel has a section for each sheet and a zone for each colour', () => {
     const file = xlsx(['Stalls', rowA], ['Circle', rowA])
     const trial = tried(file)
     expect(rowsIn(trial)).toEqual(['Stalls A: 1 2 | 3', 'Circle A: 1 2 | 3'])
@@ -95,7 +95,7 @@ describe('a workbook', () => {
     expect(tried(file, { sheets: 'first' }).seats).toBe(3)
   })
 
-  it('of Excel does not pass a date for a seat', () => {
+  it('from Excel does not have its dates mistaken for seats', () => {
     const headings = '<row><c t="s"><v>1</v></c><c t="inlineStr"><is><t>Seat</t></is></c></row>'
     const { rejected } = tried(
       xlsx(['List', `${headings}<row><c t="s"><v>0</v></c><c s="2"><v>46357</v></c></row>`]),
@@ -103,7 +103,7 @@ describe('a workbook', () => {
     expect(rejected).toEqual([{ line: 2, reason: 'date', value: '2026-12-01' }])
   })
 
-  it('of OpenDocument repeats its cells and rows, but not the million blank ones', () => {
+  it('in OpenDocument format has its repeated cells and rows expanded, except the million blank ones', () => {
     const cell = (text: string, times = 1) =>
       `<table:table-cell table:number-columns-repeated="${times}"><text:p>${text}</text:p></table:table-cell>`
     const row = (times: number, cells: string) =>

@@ -21,16 +21,16 @@ import {
 import type { DrawnSeating } from './drawn-lines'
 import { type DrawingLegend, keyIn } from './key'
 
-/** What the parts of one sheet share. */
+/** State shared by the parts of one sheet. */
 interface DrawingGrid {
   step: number
   yOf(line: DrawnLine): number
-  /** The words that have found a use. The others are reported. */
+  /** The text cells that have been used. The rest are reported. */
   used: Set<DrawnCell>
   key: DrawingLegend
 }
 
-/** Reads halls that are drawn in cells. Several sheets are laid one behind the other. */
+/** Reads halls drawn in cells. Multiple sheets are placed one behind the other. */
 export function readDrawing(drawings: readonly DrawnSeating[], reading: Reading): PlanDraft {
   const draft = emptyDraft('seats')
   const cells = new Map<DraftSeat, DrawnCell>()
@@ -118,7 +118,7 @@ function* seatsOf(
   }
 }
 
-/** The names of the sections that begin at this line. The stage ends the title above it. */
+/** The names of the sections that begin on this line. Text above the stage is treated as the title. */
 function headingsOf(
   { seats, words, begins = Infinity }: DrawnLine,
   isName: (cell: DrawnCell) => boolean,
@@ -137,7 +137,7 @@ function nearest(headings: readonly DrawnCell[], block: readonly DrawnCell[]): D
   return headings.length < 2 ? headings[0] : headings.toSorted((a, b) => away(a) - away(b))[0]
 }
 
-/** A stage of a useful depth, which grows away from the seats. */
+/** A stage with a reasonable depth, extending away from the seats. */
 function stageAt(y: number, seats: readonly DraftSeat[], reading: Reading): PlanDraft['fixtures'][number] {
   const { left, right, top, bottom } = boxOf(seats)
   const [from, depth] = y < top ? [y - 3.5, 3] : y > bottom ? [y + 0.5, 3] : [y - 0.5, 1]

@@ -1,19 +1,19 @@
 import { areasAtMost } from '../../plan'
 import { blocksOf, type DrawnCell, type DrawnLine, mayNameSection, numbered, type DrawnPart, stepOf } from './cells'
 
-/** The cells that a block has in one line. */
+/** A block's cells on one line. */
 interface CellRun {
   line: DrawnLine
   cells: DrawnCell[]
 }
 
-/** Takes out of `lines` the named blocks, such as boxes, that stand beside other seats without sharing their rows. */
+/** Extracts from `lines` the named blocks, such as boxes, that sit beside other seats without sharing their rows. */
 export function takeSideBlocks(lines: readonly DrawnLine[]): DrawnPart[] {
   const step = stepOf(lines)
   const names = lines.flatMap((line, at) =>
     line.words.filter(mayNameSection).map(name => ({ name, line, at })),
   )
-  // Boxes go first, so that the stalls between them no longer stand beside anything.
+  // Extract boxes first, so that the stalls between them no longer look like a side block.
   names.sort((a, b) => Number(isBox(b.name)) - Number(isBox(a.name)))
   return names.slice(0, areasAtMost).flatMap(({ name, line, at }) => {
     const runs = runsUnder(name, lines, at, step)
@@ -32,12 +32,12 @@ const isBox = ({ text }: DrawnCell) => /\bbox\b|loge\b/i.test(text)
 const reaches = (cells: readonly DrawnCell[], { column }: DrawnCell, by = 0) =>
   cells.some(cell => Math.abs(cell.column - column) <= by)
 
-/** Follows the seats under a name in the line `at` down to the first line without any. */
+/** Collects the seats under a name on line `at`, down to the first line with none. */
 function runsUnder(name: DrawnCell, lines: readonly DrawnLine[], at: number, step: number): CellRun[] {
   const runs: CellRun[] = []
   for (let n = at + 1, line = lines[n]; line; line = lines[++n]) {
     const above = runs.at(-1)
-    // Only the label of another row may stand between a box and that row.
+    // Only another row's label may appear between a box and that row.
     const parts = (cell: DrawnCell, place: number, all: readonly DrawnCell[]) =>
       !isSeat(cell) && [-1, 1].every(side => all[place + side]?.column === cell.column + side * step)
     const own =
@@ -53,7 +53,7 @@ function runsUnder(name: DrawnCell, lines: readonly DrawnLine[], at: number, ste
 const isSeat = ({ text }: DrawnCell) => numbered.test(text)
 const hasRowLabel = (cells: readonly DrawnCell[]) => cells.some(isSeat) && !cells.every(isSeat)
 
-/** `Left` and `Right` above the halves of the same rows do not stand apart. */
+/** `Left` and `Right` above two halves of the same rows are not separate blocks. */
 function standsApart(
   name: DrawnCell,
   nameLine: DrawnLine,

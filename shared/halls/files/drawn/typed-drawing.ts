@@ -6,7 +6,7 @@ const drawnLine =
   /^(?:((?:row |reihe )?\w{1,3})(?:: ?|\t| (?=.*(?:_|(\S)\2\2))))?['"]?([a-z#♿_. -]+?)['"]?,?$/iu
 const isGap = (character: string) => '_. -'.includes(character)
 
-/** The cells of a drawing such as `aaaa__aaaa`. @returns undefined if the text is none */
+/** The cells of a drawing such as `aaaa__aaaa`. @returns undefined if the text is not a drawing */
 export function typedDrawing(text: string): Sheet | undefined {
   if (text.length > 1_000_000) return undefined
   const { sheet, add } = newSheet()
@@ -22,7 +22,7 @@ export function typedDrawing(text: string): Sheet | undefined {
 function cellsOf(line: string): string[] | undefined {
   const [, label, , marks = ''] = (line.length < 2_000 && drawnLine.exec(line)) || []
   const seats = [...marks].filter(character => !isGap(character))
-  // A word has more kinds of letters than a row has kinds of seats.
+  // A word has more distinct letters than a row has seat types.
   const isRow =
     new Set(seats).size <= Math.max(1, Math.min(4, seats.length / 2)) ||
     (marks.includes('_') && !/[^_]{3}/.test(marks))

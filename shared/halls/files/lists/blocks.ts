@@ -5,7 +5,7 @@ import type { Reading, PlanRejectionReason } from '../reading'
 import { rowNamedBy } from '../words'
 import type { SeatListEntry } from './entries'
 
-/** The seats that one line gives one row: those of `labels`, or the numbers from `first` to `last`. */
+/** The seats that one line defines for one row: either `labels`, or the numbers from `first` to `last`. */
 export interface SeatListBlock {
   entry: SeatListEntry
   section: string
@@ -14,7 +14,7 @@ export interface SeatListBlock {
   first: number
   last: number
   quantity?: number | undefined
-  /** The line names `last` before `first`. */
+  /** The line lists `last` before `first`. */
   isFalling?: boolean
 }
 
@@ -22,15 +22,15 @@ type BlockSeats = Pick<SeatListBlock, 'labels' | 'first' | 'last' | 'quantity' |
 type BlockRejection = { reason: PlanRejectionReason; value: string }
 
 const range = /^(\w+) ?(?:[-–—]|\.{2,}|to|bis) ?(\w+)$/i
-/** What spreadsheets make of `1-12`. */
+/** The dates that spreadsheets turn `1-12` into. */
 const date = /^\d{1,4}[-./]\d\d?[-./]\d{2,4}|^\d\d?[-. ]+\p{L}{3}\b|^\p{L}{3}[-. ]+\d\d$/u
 const isWhole = (text: string) => /^\d{1,6}$/.test(text)
-/** `1-4, 6-12`. `1,200` and `12,5` are one number. */
+/** Matches `1-4, 6-12`, but `1,200` and `12,5` are single numbers. */
 const isList = (text: string) => /^\d.*[,;&] ?\d/.test(text) && !/^\d+,\d+$/.test(text)
-/** `A12` names its row too. */
+/** `A12` includes its row. */
 const rowAndSeat = /^([a-z]{1,2})[ -]?(\d+)$/i
 
-/** Gives the lines of a box their row. A box is a section with a name, few seats and no rows. */
+/** Assigns a row to the lines of a box. A box is a named section with few seats and no rows. */
 export function withBoxes(entries: readonly SeatListEntry[], reading: Reading): SeatListEntry[] {
   const couldBeBox = ({ section, row, table, seat = '', first, last, quantity }: SeatListEntry) =>
     section !== reading.names.section &&
@@ -69,14 +69,14 @@ function rowsIn(text: string): string[] {
   return labels.includes(to) ? labels.slice(0, labels.indexOf(to) + 1) : [text]
 }
 
-/** A part of `1-4, 6-24`. */
+/** Expands one part of `1-4, 6-24`. */
 function labelsIn(text: string): string[] {
   const [, from = 0, to = 0] = range.exec(text)?.map(Number) ?? []
   return to > from && to < 1_000 ? rowLabels(String(from), to - from + 1) : [text]
 }
 
 function seatsOf({ seat, first = seat, last, quantity }: SeatListEntry): BlockSeats | BlockRejection {
-  // A column `Seats` holds quantities, ranges or lists.
+  // A `Seats` column may hold quantities, ranges or lists.
   const [spanned, counted] = !first && quantity && !isWhole(quantity) ? [quantity] : [first, quantity]
   const [, from = spanned, to = last] = (!last && range.exec(spanned ?? '')) || []
   const given = [spanned, last, counted].find(text => text && date.test(text))

@@ -1,8 +1,8 @@
 import { joined } from '../../../base/folded'
 
 /**
- * The headings of each column, as `joined` spells them, the clearest first. A heading serves the first column that
- * finds no clearer one: `Zone` is the price zone, but beside `Category` it is the section.
+ * The headings for each column, normalised by `joined`, most specific first. A heading goes to the first column with no
+ * better match: `Zone` is the price zone, but next to `Category` it is the section.
  */
 const headings = {
   guid: 'seatid seatguid guid platzid sitzid sitzplatzid',
@@ -40,7 +40,7 @@ export type SeatListColumn = keyof typeof headings
 
 export interface SeatListColumns {
   at: Partial<Record<SeatListColumn, number>>
-  /** The headings that mean nothing to us. */
+  /** Unrecognised headings. */
   unread: string[]
 }
 

@@ -9,15 +9,15 @@ export interface SeatListEntry extends Partial<Record<SeatListColumn, string>> {
   section: string
 }
 
-/** The headings are within so many lines; titles and notes may stand above them. */
+/** The headings must be within this many lines; titles and notes may precede them. */
 const titleLinesAtMost = 30
 
 export const headingLineOf = ({ lines }: Sheet): number =>
   lines.slice(0, titleLinesAtMost).findIndex(({ cells }) => columnsOf(cells))
 
 /**
- * The lines of a list that describe seats. A line with nothing but a name names the section of the lines below it.
- * Titles, sums and cells without a heading are reported as not read.
+ * The lines of a list that describe seats. A line with only a name sets the section for the lines below it. Titles,
+ * totals and cells without a heading are reported as unread.
  */
 export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading): SeatListEntry[] {
   const [heading, ...lines] = sheet.lines.slice(headingLineOf(sheet))
@@ -55,10 +55,10 @@ const textOf = (cells: readonly string[]) => cells.map(tidied).filter(Boolean).j
 
 /** What a spreadsheet shows for a formula that fails. */
 const isError = (cell: string) => /^(#[\p{L}/0_]+[!?]|#N\/?[AV]|#{3,}|(Err|Fehler):\d+)$/iu.test(cell)
-/** What people and programs write for "nothing". */
+/** Common placeholders for an empty value. */
 const isNothing = (cell: string) => /^(n\/a|n\. ?a\.|k\. ?a\.|null|nan|undefined|tb[acd]|[-–—]+)$/i.test(cell)
 
-/** A failed formula in any column that is read, or "nothing" where a seat needs a name. */
+/** Finds a formula error in any column that is read, or an empty-value placeholder where a seat needs a name. */
 function faultIn(cells: readonly string[], { at }: SeatListColumns): string | undefined {
   const cellsAt = (places: (number | undefined)[]) => places.map(n => cells[n ?? -1] ?? '')
   return (
@@ -67,13 +67,13 @@ function faultIn(cells: readonly string[], { at }: SeatListColumns): string | un
   )
 }
 
-/** The text of a line that has only one, unless that is as short as a row's label. */
+/** The text of a line with only one filled cell, unless it is as short as a row label. */
 function nameIn(cells: readonly string[]): string | undefined {
   const [only = '', ...others] = cells.filter(Boolean)
   return others.length === 0 && /\p{L}{3}/u.test(only) && !rowNamedBy(only) ? only : undefined
 }
 
-/** In a list that repeats its headings under each section's name, the first name stands above the first headings. */
+/** In a list that repeats its headings under each section name, the first name is above the first headings. */
 function firstSectionOf(sheet: Sheet, columns: SeatListColumns): string | undefined {
   const at = headingLineOf(sheet)
   const heading = sheet.lines[at]?.cells.join()
@@ -91,7 +91,7 @@ function entryOf(cells: readonly string[], { at }: SeatListColumns, line: number
   return entry
 }
 
-/** A sum is called so, or is a quantity alone. A section called `Total Arena` has a row and a seat. */
+/** A total is either labelled as such or is a quantity on its own. A section called `Total Arena` has a row and a seat. */
 function isSum(cells: readonly string[], { row, seat, first, quantity }: SeatListEntry): boolean {
   const filled = cells.filter(Boolean)
   if (filled.length === 1 && quantity) return true
@@ -102,7 +102,7 @@ function isSum(cells: readonly string[], { row, seat, first, quantity }: SeatLis
 const isOnlySumWord = (cell: string) =>
   cell.length >= 3 && /^((grand |sub)?total|summe|gesamt):?$/i.test(cell)
 
-/** Merged cells, and people who write a name only once, leave the cells below it blank. */
+/** Fills in the blanks below a merged cell or a name that was written only once. */
 function withBlanksFilled(entries: SeatListEntry[], usualSection: string, reading: Reading): SeatListEntry[] {
   const filled: SeatListEntry[] = []
   const guessed = new Set<SeatListEntry>()

@@ -16,17 +16,17 @@ const holdWords: Record<HoldKind, RegExp> = {
 const isYes = (text: string) => /^(y|yes|j|ja|x|1|true|wahr|[✓✔☑])$/i.test(text)
 const isNo = (text: string) => /^(n|no|nein|0|false|falsch|none|keine|)$/i.test(text)
 
-/** In a line of several seats, `1` may count them. */
+/** On a line with several seats, `1` may be a count rather than a yes. */
 const saysYes = ({ seat = '' }: SeatListEntry, cell = '') => isYes(cell) && (cell !== '1' || /^\w+$/.test(seat))
 
-/** The columns that say yes or no to a kind of seat. The first yes counts. */
+/** The yes/no columns for seat types. The first yes wins. */
 const kindColumns = [
   ['isWheelchair', 'wheelchair'],
   ['isCompanion', 'companion'],
   ['isRestricted', 'restricted-view'],
 ] as const
 
-/** Such columns may hold something else, such as a count or a reason. The plan does not use those cells, nor a second yes. */
+/** These columns may hold other values, such as a count or a reason. The plan ignores those cells, and any second yes. */
 export function unusedAnswersIn(entry: SeatListEntry): string[] {
   const yeses = kindColumns.filter(([column]) => saysYes(entry, entry[column]))
   const cells = [...kindColumns.map(([column]) => entry[column]), entry.isHouse]
@@ -37,7 +37,7 @@ export function unusedAnswersIn(entry: SeatListEntry): string[] {
   ].flatMap(cell => cell ?? [])
 }
 
-/** What a line says about its seats besides their place and the column of kinds. @returns undefined if the line is rejected */
+/** The seat attributes on a line, other than the position and the type column. @returns undefined if the line is rejected */
 export function marksOf(entry: SeatListEntry, reading: Reading): DraftSeatMarks | undefined {
   const { door, note, hold, grade, line } = entry
   const held = hold && folded(hold)

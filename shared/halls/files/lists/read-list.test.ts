@@ -45,7 +45,7 @@ describe('a list with a line for each seat', () => {
     ['1 10 11 2', '1 2 10 11'],
     ['A AA B Z', 'A B Z AA'],
     ['I IX V X', 'I V IX X'],
-  ])('sorts the rows %s as people count', (given, sorted) => {
+  ])('sorts the rows %s in natural order', (given, sorted) => {
     const { plan } = tried(list('Row,Seat', ...given.split(' ').map(row => `${row},1`)))
     const inPlan = [...seatsIn(plan)].sort((a, b) => a.seat.y - b.seat.y)
     expect(inPlan.map(({ row }) => row.label).join(' ')).toBe(sorted)
@@ -58,13 +58,13 @@ describe('a list with a line for each seat', () => {
     expect(rowsIn(tried(file, { gaps: 'close', numbering: 'odd-left' }))[1]).toBe('Hall B: 3 1 2 6')
   })
 
-  it('takes a seat that is listed twice once, and names its line', () => {
+  it('imports a duplicate seat once, and reports its line', () => {
     const file = list('Row,Seat,Zone', 'A,1,Z', 'A,2,Z', 'a,1,Z')
     expect(tried(file)).toMatchObject({ seats: 2, rejected: [{ line: 4, reason: 'left-out' }] })
     expect(problemsIn(tried(file, { twice: 'keep' }))).toEqual(['doubled-label'])
   })
 
-  it('keeps sectors of one name apart if their categories count the seats anew', () => {
+  it('keeps sectors with the same name apart if their categories restart the seat numbering', () => {
     const file = list(
       'Category,Sector,Row,Number',
       'Rank 1,F,1,1',
@@ -90,7 +90,7 @@ describe('a list with a line for each seat', () => {
     ])
   })
 
-  it('scales positions to seat widths, and parts two seats on one spot', () => {
+  it('scales positions to seat widths, and separates two seats in the same position', () => {
     const file = list(
       'Reihe;Platz;x;y',
       'A;1;0,5;2',
@@ -105,7 +105,7 @@ describe('a list with a line for each seat', () => {
     expect(problemsIn(tried(file, { 'same-spot': 'keep' }))).toEqual(['same-spot'])
   })
 
-  it('gives seats without a zone the one that is answered', () => {
+  it('assigns the chosen zone to seats without one', () => {
     const file = list('Section,Row,Seat', 'Stalls,A,1', 'Circle,A,1')
     expect(zonesIn(tried(file))).toEqual(['Standard', 'Standard'])
     expect(zonesIn(tried(file, { 'no-zone': 'by-section' }))).toEqual(['Stalls', 'Circle'])
@@ -122,12 +122,12 @@ describe('a list with a line for each seat', () => {
 })
 
 describe('a list with a line for each row or block', () => {
-  it('numbers rows of which it has only the length', () => {
+  it('numbers rows when only their length is given', () => {
     const file = list('Row,Seats', 'A-B,4', 'C,2-4', ',11')
     expect(rowsIn(tried(file))).toEqual(['Hall A: 1 2 3 4', 'Hall B: 1 2 3 4', 'Hall C: 2 3 4'])
   })
 
-  it('takes a list of seats wherever it takes a range', () => {
+  it('accepts a list of seats wherever it accepts a range', () => {
     const trial = tried(list('Row,Seats', 'A,"1-2, 4 to 6"', 'B,"1,200"'))
     expect(rowsIn(trial)).toEqual(['Hall A: 1 2 | 4 5 6'])
     expect(trial.rejected).toMatchObject([{ line: 3, reason: 'not-a-number' }])
@@ -140,7 +140,7 @@ describe('a list with a line for each row or block', () => {
     expect(problemsIn(trial)).toEqual([])
   })
 
-  it('asks whether a quantity without a row is seats, and expects that of a box', () => {
+  it('asks whether a quantity without a row means seats, and assumes so for a box', () => {
     const file = list('Section,Row,Seats', 'Box 2,,4', 'Slips,,2')
     expect(tried(file)).toMatchObject({ seats: 4, plan: { standing: [{ name: 'Slips', capacity: 2 }] } })
     expect(tried(file, { standing: 'seats' })).toMatchObject({
@@ -150,7 +150,7 @@ describe('a list with a line for each row or block', () => {
     })
   })
 
-  it('reads half the quantity as odd or even numbers only, with one question', () => {
+  it('reads a halved quantity as odd or even numbers only, and asks once', () => {
     const file = list('Row,First seat,Last seat,Qty,Zone', 'A,1,5,3,Z', 'A,2,6,3,Z', 'B,1,9,4,Z')
     const trial = tried(file)
     expect(rowsIn(trial)).toEqual(['Hall A: 5 3 1 2 4 6'])
@@ -158,14 +158,14 @@ describe('a list with a line for each row or block', () => {
     expect(trial.rejected).toMatchObject([{ line: 4, reason: 'quantity' }])
   })
 
-  it('asks what lies between two odd ends without a quantity', () => {
+  it('asks how to fill a range with two odd ends and no quantity', () => {
     const file = list('Reihe;von;bis', 'A;1;5')
     expect(rowsIn(tried(file))).toEqual(['Hall A: 1 2 3 4 5'])
     expect(rowsIn(tried(file, { 'maybe-odd': 'every-other' }))).toEqual(['Hall A: 1 3 5'])
   })
 
   it.each(Object.entries(catalogues))(
-    'reads the template in %s without a fault',
+    'reads the template in %s without errors',
     (_, { exportText, format }) => {
       const trial = tried(csvText(exportText.planTemplate.lines, format.decimalMark))
       expect(trial).toMatchObject({ seats: 148, rejected: [], plan: { standing: [{ capacity: 40 }] } })
@@ -178,13 +178,13 @@ describe('a list with a line for each row or block', () => {
     ['one seat', 'A,1', [1]],
     ['a row of 400', 'A,400', [400]],
     ['a section that is too large, in two parts', '1-60,100', [3_000, 3_000]],
-  ])('makes a plan of %s', (_, line, sizes) => {
+  ])('builds a plan from %s', (_, line, sizes) => {
     const trial = tried(list('Row,Quantity', line))
     expect(trial.plan.sections.map(seatCountOf)).toEqual(sizes)
     expect(problemsIn(trial)).toEqual([])
   })
 
-  it('arranges 65 sectors before a stage, none upon another, about as deep as wide', () => {
+  it('arranges 65 sectors in front of a stage, without overlaps and in a roughly square layout', () => {
     const lines = from1(65).map(n => `Rank ${Math.ceil(n / 20)},S${n},1-${3 + (n % 7)},${4 + (n % 11) * 2}`)
     const trial = tried(list('Category,Sector,Row,Seats', ...lines))
     const { left, top, right, bottom } = boxOf([...seatsIn(trial.plan)].map(({ seat }) => seat))
@@ -194,7 +194,7 @@ describe('a list with a line for each row or block', () => {
     expect(trial.plan.fixtures[0]?.points.every(([, y]) => y < top)).toBe(true)
   })
 
-  it('sets the left of a tier to the left of its right', () => {
+  it('places a tier’s left section to the left of its right section', () => {
     const { plan } = tried(list('Block,Reihe,Plätze', 'Rang rechts,1,4', 'Rang links,1,4'))
     const [right, left] = plan.sections.map(({ rows }) => rows[0]?.seats[0])
     expect(left?.y).toBe(right?.y)
@@ -202,7 +202,7 @@ describe('a list with a line for each row or block', () => {
   })
 })
 
-it('proposes numbers from the right where every row counts down', () => {
+it('suggests numbering from the right if every row counts down', () => {
   const trial = tried(list('Row,First seat,Last seat', 'A,4,1', 'B,2,1'))
   expect(rowsIn(trial)).toEqual(['Hall A: 4 3 2 1', 'Hall B: 2 1'])
   expect(askedIn(trial)).toContain('numbering=from-right×2')

@@ -64,7 +64,7 @@ export function readList(sheets: readonly Sheet[], reading: Reading): PlanDraft 
   return draft
 }
 
-/** The cells under known headings for which the plan has no use, such as a price beside a zone. */
+/** The cells under known headings that the plan does not use, such as a price next to a zone. */
 function unusedIn(entry: SeatListEntry, isPlaced: boolean): string[] {
   const { zone, price, row, table, x, y, kind, companionOf, door, level, hold, note, grade } = entry
   const cells = isStanding(entry)
@@ -92,7 +92,7 @@ const isStanding = (entry: SeatListEntry) =>
   capacityOf(entry) > 0 &&
   capacityOf(entry) <= 1_000_000
 
-/** A quantity without a row is standing places, or seats as in a box. Boxes have a question of their own. */
+/** A quantity without a row means either standing places or seats, as in a box. Boxes are asked about separately. */
 function settleQuantity(entry: SeatListEntry, reading: Reading): SeatListEntry[] {
   if (!isStanding(entry)) return [entry]
   const { section, quantity, line } = entry

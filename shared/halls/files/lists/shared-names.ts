@@ -4,7 +4,7 @@ import type { Reading } from '../reading'
 
 type DraftSection = readonly DraftSeat[]
 
-/** Venues use one name, such as `Left`, on several levels or in several categories. These can be different sections. */
+/** Venues reuse a name, such as `Left`, on several levels or in several categories. These may be different sections. */
 export function partSharedNames(seats: DraftSection, reading: Reading): void {
   const shared = sectionsOf(seats).flatMap(section => {
     const by = hasLevels(section) ? ('level' as const) : ('zone' as const)
@@ -21,7 +21,7 @@ export function partSharedNames(seats: DraftSection, reading: Reading): void {
 const hasLevels = (section: DraftSection) =>
   section.every(seat => seat.level) && section.some(seat => seat.level !== section[0]?.level)
 
-/** One seat that is listed in two zones is a mistake; half of a zone's seats are another section. */
+/** One seat listed in two zones is a mistake, but if half a zone's seats repeat, it is a separate section. */
 function countsAnew(section: DraftSection): boolean {
   const smallest = groupsOf(section, seat => seat.zone).reduce(
     (least, part) => Math.min(least, part.length),
@@ -33,6 +33,6 @@ function countsAnew(section: DraftSection): boolean {
   return repeated.length >= Math.max(2, smallest / 2)
 }
 
-/** The numbers of the rows jump where the zone changes, as from 19 to 31. */
+/** Whether the row numbers jump where the zone changes, such as from 19 to 31. */
 const skipsRows = (section: DraftSection) =>
   pairsOf(section).some(([a, b]) => a.zone !== b.zone && Number(b.row) - Number(a.row) > 2)

@@ -5,7 +5,7 @@ import type { Reading } from '../reading'
 /** `12`, `12a`, `W1`, `C` or `XIV`. */
 const usualLabel = /^((\p{L}{1,3}[ -]?)?\p{Nd}+ ?\p{L}?|\p{L}{1,2}|[IVX]+)$/u
 
-/** Asks about seats that are called `aisle` or `1.5`. A later step rejects labels that are too long. */
+/** Asks about seats labelled `aisle` or `1.5`. A later step rejects labels that are too long. */
 export function settleOddLabels(draft: PlanDraft, reading: Reading): void {
   const isOdd = ({ label }: DraftSeat) => label.length <= labelLength && !usualLabel.test(label)
   const odd = draft.seats.filter(isOdd)
@@ -28,14 +28,14 @@ function currencyIn(text: string): string | undefined {
   return written && (signs[written] ?? written)
 }
 
-/** What `£25.00` and `25,-` have in common, or `Stalls` and `Stalls.` */
+/** Normalises a value, so that `£25.00` matches `25,-` and `Stalls` matches `Stalls.` */
 function gistOf(text: string): string | number {
   const [, whole, cents = 0] =
     /^(\d+)(?:[.,](?:(\d\d?)|[-–]+))?$/.exec(text.replace(currency, '').trim()) ?? []
   return whole ? Number(`${whole}.${cents}`) : text.toLowerCase().replace(/\s|[.,;:]+$/g, '')
 }
 
-/** Gives a name or a price that the list spells in several ways its first spelling. Two currencies stay apart. */
+/** Normalises different spellings of a name or price to the first one. Different currencies are kept apart. */
 export function settleSpellings(seats: readonly DraftSeat[], reading: Reading): void {
   for (const part of ['section', 'level', 'row', 'zone'] as const) {
     const written = groupsOf(

@@ -1,15 +1,15 @@
 import { joined } from '../../../base/folded'
 import { numberIn } from '../words'
 
-/** How a value stands in a cell. `read` gives back the text if that is no such value, so that the schema refuses it. */
+/** How a value is represented in a cell. `read` returns invalid text unchanged, so that the schema rejects it. */
 interface Codec {
   write(value: never, decimalMark: string): string
   read(cell: string): unknown
 }
 
 /**
- * A spreadsheet would run these as formulas, trim them, or turn them into numbers and dates. They get a leading
- * apostrophe, as does a text that begins with one.
+ * A spreadsheet would run these as formulas, trim them, or convert them to numbers or dates. They are escaped with a
+ * leading apostrophe, as is text that already starts with one.
  */
 const fragile = /^$|^[=+\-@'\s]|\s$|^0\d|^\d+[-/.,:e][-\d/.,:]+$|^\d{12,}$/i
 
@@ -40,7 +40,7 @@ const outline: Codec = {
       .map(point => point.trim().split(/\s+/).map(figure.read)),
 }
 
-/** The columns of our own CSV after `record`, each with the field that it holds. Their headings are always English. */
+/** The columns of our own CSV format after `record`, each with its field. Headings are always in English. */
 export const columns = {
   section: ['section', text],
   row: ['row', text],
@@ -67,7 +67,7 @@ export const columns = {
   data: ['data', text],
 } as const satisfies Record<string, readonly [string, Codec]>
 
-/** One line of the file. `record` says what it describes. */
+/** One line of the file. `record` is its record type. */
 export type PlanRecordFields = { record: string } & { [Field in (typeof columns)[keyof typeof columns][0]]?: unknown }
 
 export function isOwnHeading(cells: readonly string[]): boolean {

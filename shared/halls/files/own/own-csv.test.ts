@@ -78,7 +78,7 @@ const anyPlan = record(
   { picture: record({ dataUrl, x: figure, y: figure, width: fc.constant(12.5) }, {}) },
 ) as fc.Arbitrary<HallPlan>
 
-it('brings any plan back without a difference, with either decimal mark', () => {
+it('round-trips any plan with either decimal mark', () => {
   fc.assert(
     fc.property(anyPlan, fc.constantFrom('.', ','), (plan, mark) => {
       const back = tried(csvOf(plan, mark))
@@ -89,7 +89,7 @@ it('brings any plan back without a difference, with either decimal mark', () => 
   )
 })
 
-it('has no cell that a spreadsheet would run or cut', () => {
+it('has no cell that a spreadsheet would run or truncate', () => {
   fc.assert(
     fc.property(anyPlan, plan => {
       const cells = dsvFormat(',').parseRows(csvOf(plan, '.')).flat()
@@ -99,13 +99,13 @@ it('has no cell that a spreadsheet would run or cut', () => {
   )
 })
 
-it('has semicolons and decimal commas for a German venue', () => {
+it('uses semicolons and decimal commas for a German venue', () => {
   expect(csvOf(gridPlan({ rows: 1, seats: 1 }), ',')).toContain(
     '\r\nseat;Section 1;1;1;Front;1;1,25;seat;s1-1-1;',
   )
 })
 
-it('takes lines that somebody has added, and names the one that is wrong', () => {
+it('accepts lines added by hand, and reports the invalid one', () => {
   const added = [
     'seat,Section 1,1,2,Box,2,1.25',
     'seat,Section 1,1,3,Front,three,1.25',

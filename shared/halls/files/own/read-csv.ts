@@ -17,8 +17,8 @@ const seatSchema = rowSchema.shape.seats.element
 const records = ['zone', 'section', 'standing', 'fixture', 'row', 'seat', 'picture']
 
 /**
- * Reads our own CSV exactly as it is, faults included: a draft comes back as the draft that it was. Lines that somebody
- * has added may leave out their id.
+ * Reads our own CSV format verbatim, including any faults, so that a draft round-trips unchanged. Lines added by hand may
+ * omit their id.
  */
 export function readOwnCsv(sheet: Sheet, reading: Reading): HallPlan {
   const entries = entriesOf(sheet, reading)
@@ -62,7 +62,7 @@ function entriesOf({ lines }: Sheet, reading: Reading): PlanCsvRecord[] {
   })
 }
 
-/** Takes the schema's fields from a line, or rejects the line. */
+/** Parses the schema's fields from a line, or rejects the line. */
 function checked<Schema extends z.ZodObject>(
   schema: Schema,
   entry: PlanCsvRecord & Record<string, unknown>,
@@ -77,7 +77,7 @@ function checked<Schema extends z.ZodObject>(
   return data
 }
 
-/** By name or by id. */
+/** Indexes items by both name and id. */
 const indexOf = <T extends { name: string }>(things: readonly T[], idOf: (thing: T) => string) =>
   new Map<unknown, T>([
     ...things.map(one => [idOf(one), one] as const),
@@ -93,7 +93,7 @@ function addUnknownZones(plan: HallPlan, seats: readonly PlanCsvRecord[], readin
   if (plan.zones.length > zonesAtMost) throw new UnreadableFile('too-many-zones', zonesAtMost)
 }
 
-/** A seat joins the latest row of its label. */
+/** A seat joins the most recent row with its row label. */
 function addSeats(plan: HallPlan, entries: readonly PlanCsvRecord[], reading: Reading): void {
   const zoneOf = indexOf(plan.zones, zone => zone.zoneId)
   const sectionOf = indexOf(plan.sections, section => section.areaId)

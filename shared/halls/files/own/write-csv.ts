@@ -3,19 +3,19 @@ import type { HallPlan, PlanSection } from '../../plan'
 import { groupsOf } from '../draft'
 import { columns, type PlanRecordFields } from './format'
 
-/** A spreadsheet's cell holds 32,767 characters. */
+/** A spreadsheet cell holds at most 32,767 characters. */
 const cellLength = 30_000
 
 /**
- * Lines of cells as CSV. It begins with a byte order mark, without which some spreadsheets guess the wrong encoding.
- * They expect semicolons where the comma is the decimal mark.
+ * Formats rows of cells as CSV. It starts with a byte order mark, without which some spreadsheets guess the wrong
+ * encoding. Uses semicolons if the decimal mark is a comma, as spreadsheets expect.
  */
 export function csvText(lines: string[][], decimalMark: string): string {
   const { formatRow } = dsvFormat(decimalMark === ',' ? ';' : ',')
   return `\uFEFF${lines.map(line => `${formatRow(line)}\r\n`).join('')}`
 }
 
-/** A plan as our own CSV, from which `readOwnCsv` makes the same plan. */
+/** Writes a plan in our own CSV format. The inverse of `readOwnCsv`. */
 export function csvOf(plan: HallPlan, decimalMark: string): string {
   const cellsOf = (fields: PlanRecordFields) =>
     Object.values(columns).map(([field, { write }]) =>
@@ -43,7 +43,7 @@ function recordsOf({ zones, sections, standing, fixtures, picture }: HallPlan): 
   ]
 }
 
-/** Seats refer to a zone or a section by its name; by its id only where a draft has the name twice. */
+/** Seats refer to a zone or section by name, or by id if the name is duplicated in a draft. */
 function referencesTo<T extends { name: string }>(things: readonly T[], idOf: (thing: T) => string) {
   return new Map(
     groupsOf(things, ({ name }) => name).flatMap(same =>
@@ -52,7 +52,7 @@ function referencesTo<T extends { name: string }>(things: readonly T[], idOf: (t
   )
 }
 
-/** A row has a line of its own only if its seats cannot tell everything about it. */
+/** A row gets its own line only if its seats do not fully describe it. */
 function rowRecords(
   { rows }: PlanSection,
   section: string | undefined,

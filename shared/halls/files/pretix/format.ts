@@ -1,12 +1,12 @@
 import type { PlanSeat } from '../../plan'
 import type { Fixture } from '../../venue'
 
-/* pretix's format has no fields for some things that a plan has. The writer puts them into names and colours. */
+/* The pretix format has no fields for some plan features, so the writer encodes them in names and colours. */
 
-/** Begins the `zone_id` of each section that we write; its `areaId` follows. */
+/** The `zone_id` prefix of each section that we export, followed by its `areaId`. */
 export const ourZone = 'ticketcd.'
 
-/** pretix's editor sets seats 25 pixels apart. */
+/** The pretix editor places seats 25 pixels apart. */
 export const pixelsPerSeat = 25
 
 export const fixtureColours: Record<Fixture['kind'], string> = {

@@ -26,7 +26,7 @@ const zone = (name: string, x: number, categories = ['I', 'I', 'I', 'I']) => ({
 })
 const spots = ({ plan }: { plan: HallPlan }) => [...seatsIn(plan)].map(({ seat }) => [seat.x, seat.y])
 
-describe('a plan of pretix', () => {
+describe('a pretix plan', () => {
   it('has the same shape with nested and with absolute positions', () => {
     const rows = [1, 2].map(n => ({
       row_number: `${n}`,
@@ -39,7 +39,7 @@ describe('a plan of pretix', () => {
     expect(rowsIn(absolute)).toEqual(['A 1: 1 2 3 4', 'A 2: 1 2 3 4'])
   })
 
-  it('is read in its older generation, with plain areas', () => {
+  it('is read in the older format, with plain areas', () => {
     const areas = [{ ...at(0, -90), width: 60, height: 30, text: 'Bühne' }]
     const rows = [{ row_number: '1', number_of_seats: 3, seats_spacing: 30, seats: [] }]
     const trial = tried(fileOf([{ name: 'A', displayed: true, ...at(0), rows, areas }]))
@@ -57,7 +57,7 @@ describe('a plan of pretix', () => {
     ])
   })
 
-  it('is read in its oldest generation, with prices and taken seats but no ids', () => {
+  it('is read in the oldest format, with prices and taken seats but no ids', () => {
     const old = [1, 2].map(n => ({ seat_number: n, ...at(20 * n), price: 10 * n, taken: n === 2 }))
     const trial = tried(JSON.stringify({ zones: [{ rows: [{ row_number: 1, seats: old }] }] }), {
       taken: 'held',
@@ -73,14 +73,14 @@ describe('a plan of pretix', () => {
     expect(problemsIn(tried(file, { 'sections-overlap': 'keep' }))).toEqual(['same-spot'])
   })
 
-  it('asks about a category that nobody named', () => {
+  it('asks about an unnamed category', () => {
     const file = fileOf([zone('A', 0, ['I', 'VIP'])])
     expect(askedIn(tried(file))).toEqual(['unknown-zone=add×2'])
     expect(zonesIn(tried(file))).toEqual(['I', 'VIP', 'I', 'VIP'])
     expect(problemsIn(tried(file, { 'unknown-zone': 'none' }))).toEqual(['no-zone'])
   })
 
-  it('gives each wheelchair place its own companion, by the names of the categories', () => {
+  it('gives each wheelchair space its own companion seat, based on the category names', () => {
     const names = ['Rollstuhl', 'Begleitung Rollstuhl']
     const { plan } = tried(fileOf([zone('A', 0, [...names, ...names])], names))
     const row = plan.sections[0]?.rows[0]?.seats ?? []
@@ -89,20 +89,20 @@ describe('a plan of pretix', () => {
     ])
   })
 
-  it('is not published with two seats of one label, unless that is answered', () => {
+  it('is not published with duplicate seat labels until they are resolved', () => {
     const file = fileOf([zone('A', 0)]).replace('"seat_number":"2"', '"seat_number":"1"')
     expect(problemsIn(tried(file))).toEqual(['doubled-label'])
     expect(rowsIn(tried(file, { 'same-label': 'letter' }))[0]).toBe('A 1: 1 1a 3 4')
   })
 
-  it('leaves with the guids that it came with, whatever their characters', () => {
+  it('is exported with its original guids, whatever characters they contain', () => {
     const guids = (json: string) => json.match(/(?<="seat_guid": ?")[^"]+/g)
     const file = fileOf([zone('Балкон', 0)])
     expect(guids(pretixJsonOf(tried(file).plan, 'Arena'))).toEqual(guids(file))
   })
 })
 
-describe('a plan that is written for pretix', () => {
+describe('a plan exported for pretix', () => {
   const kinds = {
     's1-1-1': { kind: 'wheelchair' },
     's1-1-2': { kind: 'companion', companionOf: 's1-1-1' },
@@ -135,14 +135,14 @@ describe('a plan that is written for pretix', () => {
     fixtures: [...grid.fixtures, { fixtureId: 'door', kind: 'door', label: '2', points: [[-9, 3]] }],
   }
 
-  it('comes back with its seats, kinds, positions, tables, zones, standing areas and fixtures', () => {
+  it('round-trips its seats, kinds, positions, tables, zones, standing areas and fixtures', () => {
     const fixtures = plan.fixtures.map(one => ({ ...one, fixtureId: expect.any(String) }))
     const back = tried(pretixJsonOf(plan, 'Main'), {}, { ...plan, sections: [] })
     expect(back.plan).toEqual({ ...plan, fixtures })
     expect(back.questions).toEqual([])
   })
 
-  it('has only fields that pretix knows', () => {
+  it('has only fields that pretix supports', () => {
     const fields = new Set<string>()
     JSON.parse(pretixJsonOf(plan, 'Main'), (field, value) => fields.add(field) && value)
     const known = `name size width height categories color zones zone_id position x y rows row_number row_label
@@ -150,7 +150,7 @@ describe('a plan that is written for pretix', () => {
     expect([...fields].filter(field => !/^\d*$/.test(field)).sort()).toEqual(known.split(/\s+/).sort())
   })
 
-  it('lacks a wheelchair place that pretix would sell together with the seats that it replaces', () => {
+  it('omits a wheelchair space that pretix would sell together with the seats it replaces', () => {
     const replacing = gridPlan({
       rows: 1,
       seats: 3,

@@ -13,17 +13,17 @@ import type { PretixArea, PretixPlan, PretixRow, PretixZone } from './schema'
 const zero = { x: 0, y: 0 }
 const sum = (a: Point = zero, b: Point = zero): Point => ({ x: a.x + b.x, y: a.y + b.y })
 
-/** A seat with its own position. `offset` is the position of its row and its zone. */
+/** A seat with its own position. `offset` is the combined position of its row and zone. */
 interface PretixSeat {
   seat: DraftSeat
   offset: Point
   isTaken: boolean
 }
 
-/** Reads a seating plan of pretix, whose zones are our sections and whose categories are our zones. */
+/** Reads a pretix seating plan. Its zones map to our sections, and its categories to our zones. */
 export function readPretix(file: PretixPlan, reading: Reading): PlanDraft {
   const isOurs = file.zones.every(zone => zone.zone_id?.startsWith(ourZone))
-  // We write the same position for every zone: it only keeps the drawing within its size.
+  // Our exports give every zone the same position, only to keep the drawing within its bounds.
   const zones = withNames(
     isOurs ? file.zones.map(zone => ({ ...zone, position: zero })) : file.zones,
     reading,
@@ -50,7 +50,7 @@ export function readPretix(file: PretixPlan, reading: Reading): PlanDraft {
   return { ...draft, areaIds: new Map(areaIds.filter(([, areaId]) => id.safeParse(areaId).success)) }
 }
 
-/** pretix allows zones without a name, and several with one name. */
+/** pretix allows unnamed zones and duplicate names. */
 function withNames(zones: readonly PretixZone[], reading: Reading) {
   const used = new Map<string, number>()
   return zones.map(zone => {
@@ -88,7 +88,10 @@ function seatsOf(row: PretixRow, zone: PretixZone & { name: string }, reading: R
   })
 }
 
-/** A seat's position is relative to its row, but some programs write absolute ones. Then no two seats have the same. */
+/**
+ * Seat positions should be relative to the row, but some programs write absolute ones. In that case no two seats share a
+ * position.
+ */
 function areNested(found: readonly PretixSeat[], { size }: PretixPlan, reading: Reading): boolean {
   const spots = (points: readonly Point[]) => new Set(points.map(({ x, y }) => `${x} ${y}`)).size
   const seats = found.map(({ seat }) => seat)
@@ -112,7 +115,7 @@ function addArea(draft: PlanDraft, area: PretixArea, origin: Point | undefined):
   else if (text || points.length > 1 || byColour) draft.fixtures.push({ kind, label: text, points })
 }
 
-/** pretix's editor keeps the measures of shapes that an area had before, so `shape` decides. */
+/** The pretix editor keeps the dimensions of an area's previous shapes, so `shape` determines which to use. */
 function outlineOf({ shape = 'rectangle', ...area }: PretixArea): Point[] {
   const { width, height } = area.rectangle ?? area
   if (shape === 'polygon' && area.polygon?.points.length) return area.polygon.points

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/* The three generations of pretix's seating plans in one lenient shape: a field that is absent or wrong is undefined. */
+/* One lenient schema for all three versions of the pretix seating plan format. Missing or invalid fields are undefined. */
 
 const maybe = <T extends z.ZodType>(schema: T) => schema.optional().catch(undefined)
 const list = <T extends z.ZodType>(item: T) => z.array(item).catch([])
@@ -16,7 +16,7 @@ const seat = z
     seat_number: text,
     position: maybe(point),
     category: text,
-    // The oldest generation.
+    // Oldest format only.
     price: text,
     taken: maybe(z.boolean()),
   })
@@ -28,7 +28,7 @@ const row = z
     row_label: text,
     position: maybe(point),
     seats: list(seat),
-    // The older generations.
+    // Older formats only.
     number_of_seats: maybe(figure),
     seats_spacing: maybe(figure),
   })
@@ -45,7 +45,7 @@ const area = z
     ellipse: maybe(z.object({ radius: point })),
     circle: maybe(z.object({ radius: figure })),
     text: maybe(z.union([z.string(), z.object({ text: z.string() }).transform(caption => caption.text)])),
-    // The older generations have only rectangles.
+    // Older formats have only rectangles.
     width: maybe(figure),
     height: maybe(figure),
   })

@@ -15,8 +15,8 @@ const inPixels = (x: number, y: number): Point => ({
 const zero = inPixels(0, 0)
 
 /**
- * A plan in pretix's newest format, which refuses fields that it does not know. A wheelchair place that replaces other
- * seats is left out, because pretix would sell it together with them.
+ * Writes a plan in the newest pretix format, which rejects unknown fields. A wheelchair space that replaces other seats
+ * is omitted, because pretix would sell it together with them.
  */
 export function pretixJsonOf(plan: HallPlan, name: string): string {
   const categories = new Map(plan.zones.map(zone => [zone.name, zone.colour]))

@@ -9,14 +9,14 @@ import { drawRows } from './draw-rows'
 /** A section or a standing area that is still to be placed. */
 interface PlanElement {
   name: string
-  /** A seat that tells its level and zone. */
+  /** A sample seat, for its level and zone. */
   seat?: DraftSeat | undefined
   points: readonly Point[]
   width: number
   height: number
 }
 
-/** The room between two areas, with their row labels and their names. */
+/** The space between two areas, allowing for their row labels and names. */
 const gap = { x: 5, y: 5 }
 
 const sides = [
@@ -26,7 +26,7 @@ const sides = [
 ]
 const sideOf = ({ name }: PlanElement) => sides.findIndex(side => side.test(folded(name)))
 
-/** Draws a plan for a file without positions: its sections stand in bands before a stage, in the order of the file. */
+/** Lays out a plan for a file without positions: its sections are placed in bands in front of a stage, in file order. */
 export function arrange(draft: PlanDraft, reading: Reading): void {
   const sections = drawRows(draft.seats, reading)
   draft.seats = sections.flat()
@@ -51,7 +51,7 @@ export function arrange(draft: PlanDraft, reading: Reading): void {
   draft.fixtures.push({ kind: 'stage', label: reading.names.stage, points })
 }
 
-/** Gives standing areas without an outline one behind everything else. */
+/** Places standing areas that have no outline behind everything else. */
 export function placeStanding({ seats, standing }: PlanDraft): void {
   const { left, right, bottom } = boxOf(seats)
   const areas = standing.filter(({ points }) => points.length === 0)
@@ -71,7 +71,7 @@ function pieceOf(name: string, points: readonly Point[], seat: DraftSeat | undef
 
 const widthOf = (band: readonly PlanElement[]) => band.reduce((sum, { width }) => sum + width + gap.x, -gap.x)
 
-/** The sections that belong side by side: those of one level, `Stalls left` and `Stalls right`, or one category. */
+/** Groups the sections that belong side by side: the same level, `Stalls left` and `Stalls right`, or the same category. */
 function tiersOf(pieces: readonly PlanElement[]): PlanElement[][] {
   const stemOf = ({ name }: PlanElement) =>
     sides.reduce((rest, side) => rest.replace(side, ''), folded(name)).trim()
@@ -85,7 +85,7 @@ function tiersOf(pieces: readonly PlanElement[]): PlanElement[][] {
   return byZone.length <= pieces.length / 4 ? byZone : [[...pieces]]
 }
 
-/** Breaks a tier into bands of about equal width. Sections that name their side stay in one band. */
+/** Splits a tier into bands of roughly equal width. Sections with a side in their name stay in one band. */
 function bandsOf(tier: readonly PlanElement[], widest: number): PlanElement[][] {
   const placeOf = (piece: PlanElement) => (sideOf(piece) < 0 ? 1 : sideOf(piece))
   if (tier.length <= sides.length) return [tier.toSorted((a, b) => placeOf(a) - placeOf(b))]

@@ -3,10 +3,10 @@ import { type DraftSeat, sectionsOf } from '../draft'
 import { Nearby } from '../geometry'
 import type { Reading } from '../reading'
 
-/** How far a companion sits from a wheelchair place at most, in seat widths, unless the file pairs them. */
+/** The maximum distance from a companion seat to a wheelchair space, in seat widths, unless the file pairs them. */
 const reach = 8
 
-/** @returns each companion seat's wheelchair place: the one that the file names, or else the nearest without one */
+/** @returns each companion seat's wheelchair space: the one given in the file, or otherwise the nearest unpaired one */
 export function pairCompanions(seats: readonly DraftSeat[], reading: Reading): Map<DraftSeat, DraftSeat> {
   const pairs = new Map(sectionsOf(seats).flatMap(pairsIn))
   const lone = seats.filter(seat => seat.marks?.kind === 'companion' && !pairs.has(seat))
@@ -27,7 +27,7 @@ function pairsIn(section: readonly DraftSeat[]): [DraftSeat, DraftSeat][] {
       if (named) return { seat, place: named, cost: -1 }
       return nearby.around(seat).map(place => ({ seat, place, cost: distance(seat, place) }))
     })
-    // Of equally near pairs the leftmost comes first, so that no place in a row of pairs takes its neighbour's companion.
+    // Break ties from the left, so that no space in a row of pairs takes its neighbour's companion seat.
     .sort((a, b) => Math.round(10 * (a.cost - b.cost)) || a.seat.x + a.place.x - b.seat.x - b.place.x)
   const pairs = new Map<DraftSeat, DraftSeat>()
   const accompanied = new Set<DraftSeat>()

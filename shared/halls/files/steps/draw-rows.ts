@@ -6,13 +6,13 @@ import { orderRows } from './order-rows'
 
 type RowToDraw = readonly DraftSeat[]
 
-/** A longer jump in the numbers, such as to 101, is an aisle and no room for the missing seats. */
+/** A larger jump in the numbers, such as to 101, means an aisle rather than missing seats. */
 const missingAtMost = 12
 
 const numberOf = ({ label }: DraftSeat) => Number(/\d+/.exec(label)?.[0] ?? Number.NaN)
 const isOdd = (seat: DraftSeat) => numberOf(seat) % 2 === 1
 
-/** Gives the seats of a list straight rows. @returns the sections, each sorted and drawn with its front row at y = 0 */
+/** Lays out a list's seats in straight rows. @returns the sections, each sorted and with its front row at y = 0 */
 export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSeat[][] {
   const listed = rowsOf(seats)
   const names = listed.flatMap(row => (row.length > 1 ? reading.rowName(row[0]) : []))
@@ -38,7 +38,7 @@ export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSe
   })
 }
 
-/** The list gives a row's odd numbers and its even numbers one after the other. */
+/** Whether the list gives a row's odd and even numbers as two separate runs. */
 function hasSidesApart(row: RowToDraw): boolean {
   return row.length > 3 && pairsOf(row).filter(([a, b]) => isOdd(a) !== isOdd(b)).length === 1
 }
@@ -54,7 +54,7 @@ function runsOf(row: RowToDraw, numbering: PlanAnswerTo<'numbering'>): RowToDraw
 
 const steps = new WeakMap<RowToDraw, number>()
 
-/** How many seats the numbers skip between two seats. A run of only odd or only even numbers counts in twos. */
+/** How many seats the numbering skips between two seats. An all-odd or all-even run counts in twos. */
 function missing(run: RowToDraw, a: DraftSeat, b: DraftSeat): number {
   const step = steps.get(run) ?? (groupsOf(run, isOdd).length === 1 ? 2 : 1)
   steps.set(run, step)
@@ -74,7 +74,7 @@ function drawRow(runs: readonly RowToDraw[], y: number, leavesGaps: boolean): vo
   move(runs.flat(), -(x + 1) / 2, 0)
 }
 
-/** Where rows begin at different numbers, equal numbers stand behind each other: that shows a wedge as a wedge. */
+/** If rows start at different numbers, align equal numbers behind each other, so that a wedge keeps its shape. */
 function alignByNumber(rows: readonly RowToDraw[], direction: 1 | -1): void {
   const starts = rows.flatMap(row => row.slice(0, 1).map(seat => direction * numberOf(seat) - seat.x))
   const lowest = new Set(

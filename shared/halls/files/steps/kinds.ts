@@ -4,7 +4,7 @@ import type { PlanAnswerTo, Reading } from '../reading'
 import { kindHintedBy, kindNamedBy } from '../words'
 import { leaveOut } from './labels'
 
-/** So many values get a question each. The others share one. */
+/** Up to this many values get their own question. The rest share one. */
 const askedAtMost = 20
 
 const ordinary =
@@ -15,14 +15,14 @@ function plainMeaning(text: string): PlanAnswerTo<'kind'> | undefined {
   return words && ordinary.test(words) ? 'seat' : kindHintedBy(text) && kindNamedBy(text)
 }
 
-/** What a text that is not plain may mean. */
+/** The likely meaning of an unclear value. */
 export const guessedMeaning = (text: string): PlanAnswerTo<'kind'> | undefined =>
   kindHintedBy(text) ?? (/^(house|haus|dienst)/i.test(text) ? 'house' : undefined)
 
 /**
- * Marks seats after a list's column of kinds or a drawing's marks, and asks about each value that is not plain.
- * @param written what the file says about each seat
- * @param notes those of other seats that hint at a kind. A note may only mention it, so each is asked about.
+ * Marks seats according to a list's type column or a drawing's marks, and asks about each unclear value.
+ * @param written the file's value for each seat
+ * @param notes notes on other seats that hint at a type. A note may only mention the type, so each one is queried.
  */
 export function settleKinds(
   draft: PlanDraft,

@@ -3,7 +3,7 @@ import { distance } from '../../seating-blocks'
 import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 
-/** Rejects seats whose names would not fit on a ticket. Cutting them could make two seats one. */
+/** Rejects seats whose names would not fit on a ticket. Truncating them could create duplicates. */
 export function rejectLongNames(draft: PlanDraft, reading: Reading): void {
   draft.seats = draft.seats.filter(({ section, row, label, zone = '', level = '', line }) => {
     const limits = [
@@ -25,7 +25,7 @@ export function leaveOut(draft: PlanDraft, seats: readonly DraftSeat[], reading:
   draft.seats = draft.seats.filter(seat => !unwanted.has(seat))
 }
 
-/** A label that comes again is the same seat twice, unless the file shows two seats. Only a person can name those. */
+/** A repeated label is a duplicate of the same seat, unless the file shows two distinct seats, which the user must name. */
 export function settleDoubles(draft: PlanDraft, reading: Reading): void {
   const doubles = groupsOf(draft.seats, seat =>
     `${seat.section}\n${seat.row}\n${seat.label}`.toLowerCase(),

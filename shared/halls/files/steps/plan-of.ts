@@ -13,7 +13,7 @@ import { settleZones, zoneKey } from './zones'
 
 const fixturesAtMost = 2_000
 
-/** Turns what a reader has found into a plan, and asks what is open on the way. */
+/** Turns a reader's draft into a plan, raising any open questions along the way. */
 export function planOf(draft: PlanDraft, reading: Reading): HallPlan {
   rejectLongNames(draft, reading)
   settleDoubles(draft, reading)
@@ -72,7 +72,7 @@ export function planOf(draft: PlanDraft, reading: Reading): HallPlan {
 
 const corner = ({ x, y }: Point): [number, number] => [rounded(x), rounded(y)]
 
-/** Splits between rows, into `Stalls 1`, `Stalls 2`… of about equal size. */
+/** Splits large sections between rows, into `Stalls 1`, `Stalls 2`… of roughly equal size. */
 function splitLargeSections(seats: readonly DraftSeat[], reading: Reading): void {
   const large = sectionsOf(seats).filter(section => section.length > sectionSeatsAtMost)
   const names = large.map(([seat]) => seat.section)

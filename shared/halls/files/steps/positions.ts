@@ -5,7 +5,7 @@ import { type DraftBounds, boxOf, medianOf, move, Nearby, pairsOf } from '../geo
 import type { Reading } from '../reading'
 import { leaveOut } from './labels'
 
-/** Seats that are nearer than this, in seat widths, stand on one spot. */
+/** Seats closer than this, in seat widths, overlap. */
 const spot = 0.45
 const sectionGap = 4
 
@@ -18,7 +18,7 @@ export function hasPositions({ units, seats }: PlanDraft): boolean {
   )
 }
 
-/** Sorts each row as its seats stand, and scales the drawing so that neighbours are 1 apart. */
+/** Sorts each row by position, and scales the drawing so that neighbours are 1 apart. */
 export function toSeatWidths(draft: PlanDraft): void {
   const rows = rowsOf(draft.seats).map(asTheyStand)
   draft.seats = rows.flat()
@@ -26,13 +26,13 @@ export function toSeatWidths(draft: PlanDraft): void {
     medianOf(lines.flatMap(line => pairsOf(line).map(pair => distance(...pair))).filter(step => step > 0))
   const points = [...draft.seats, ...[...draft.fixtures, ...draft.standing].flatMap(one => one.points)]
   const inRows = rows.filter(([seat]) => !seat?.isAtTable)
-  // Where no row has two seats, the distance between rows is the next best measure; pretix's is the last resort.
+  // If no row has two seats, fall back to the row spacing, and finally to the pretix seat spacing.
   const unit = stepsOf(inRows) ?? stepsOf(rows) ?? stepsOf([draft.seats]) ?? 25
   const [x = 0, y = 0] = (['x', 'y'] as const).map(axis => medianOf(draft.seats.map(seat => seat[axis])))
   for (const point of points) Object.assign(point, { x: (point.x - x) / unit, y: (point.y - y) / unit })
 }
 
-/** The order of the file is right for a curve, unless it zigzags as `1, 2, 3` does with odd numbers on the left. */
+/** File order is correct for a curved row, unless it zigzags, as `1, 2, 3` does with odd numbers on the left. */
 function asTheyStand(row: readonly DraftSeat[]): DraftSeat[] {
   const { left, top, right, bottom } = boxOf(row)
   const axis = right - left >= bottom - top ? 'x' : 'y'
@@ -42,7 +42,7 @@ function asTheyStand(row: readonly DraftSeat[]): DraftSeat[] {
   return row[0]?.isAtTable || lengthOf(row) < lengthOf(sorted) - 1e-6 ? [...row] : sorted
 }
 
-/** Rejects what lies outside the room that a plan has. */
+/** Rejects anything outside the bounds of a plan. */
 export function rejectFarAway(draft: PlanDraft, reading: Reading): void {
   const fits = ({ x, y }: Point) => Math.max(Math.abs(x), Math.abs(y)) <= (coordinate.maxValue ?? 0)
   const kept = (isKept: boolean, name: string, line?: number) => {
@@ -54,7 +54,7 @@ export function rejectFarAway(draft: PlanDraft, reading: Reading): void {
   draft.standing = draft.standing.filter(({ points, name }) => kept(points.every(fits), name))
 }
 
-/** Each seat that stands on an earlier one, with that one. */
+/** Pairs each seat with the earlier seat that it overlaps, if any. */
 function collisionsOf(seats: readonly DraftSeat[]) {
   const taken = new Nearby<DraftSeat>(spot)
   return seats.flatMap(seat => {
@@ -64,7 +64,7 @@ function collisionsOf(seats: readonly DraftSeat[]) {
   })
 }
 
-/** Moves sections that are drawn on top of others to the right, until they stand free. */
+/** Moves overlapping sections to the right until they no longer overlap. */
 export function partSections({ seats }: PlanDraft, reading: Reading): void {
   const across = collisionsOf(seats).filter(({ seat, under }) => seat.section !== under.section)
   const covering = groupsOf(across, ({ seat }) => seat.section).filter(group => group.length > 2)
@@ -85,7 +85,7 @@ export function partSections({ seats }: PlanDraft, reading: Reading): void {
 const touch = (a: DraftBounds, b: DraftBounds) =>
   a.left < b.right + 1 && b.left < a.right + 1 && a.top < b.bottom + 1 && b.top < a.bottom + 1
 
-/** Where two seats stand on one spot, moves the later one to the nearest free spot on its line. */
+/** If two seats overlap, moves the later one to the nearest empty spot on its line. */
 export function partSeats(draft: PlanDraft, reading: Reading): void {
   const covering = collisionsOf(draft.seats).map(({ seat }) => seat)
   const staysOverlapping = reading.questions.some(

@@ -8,7 +8,7 @@ import { inCountingOrder, kindHintedBy } from '../words'
 
 export const zoneKey = (name = ''): string => name.trim().toLowerCase()
 
-/** Settles each seat's zone, and reads kinds from the zones' names. @returns the zones by `zoneKey` */
+/** Resolves each seat's zone, and infers seat kinds from zone names. @returns the zones by `zoneKey` */
 export function settleZones({ seats, zones: declared }: PlanDraft, reading: Reading): Map<string, Zone> {
   const known = new Set(declared?.map(({ name }) => zoneKey(name)))
   const unknown = declared ? seats.filter(seat => zoneKey(seat.zone) && !known.has(zoneKey(seat.zone))) : []

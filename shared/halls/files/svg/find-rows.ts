@@ -1,10 +1,10 @@
 import { distance, type Point } from '../../seating-blocks'
 import { boxOf, medianOf, Nearby } from '../geometry'
 
-/* All measures here are in pitches: the distance between two neighbours. */
+/* All distances here are in pitches. A pitch is the distance between two neighbouring seats. */
 const neighbourReach = 1.5
 const aisleReach = 14
-/** How far a seat beyond an aisle may lie beside the line of the row. */
+/** How far a seat across an aisle may deviate from the line of the row. */
 const sidewaysAtMost = 0.55
 /** The cosine of the sharpest bend in a row. */
 const straightEnough = Math.cos(Math.PI / 5)
@@ -23,14 +23,14 @@ export function pitchOf(seats: readonly Point[], size: number): number {
 }
 
 /**
- * Finds the straight or curved rows of one section, also across aisles. The front row comes first, and each row runs
+ * Finds the straight or curved rows of one section, including across aisles. The front row comes first, and each row runs
  * from left to right.
- * @param back the direction away from the stage, of length 1
+ * @param back the unit vector pointing away from the stage
  */
 export function findRows<T extends Point>(seats: readonly T[], pitch: number, back: Point): T[][] {
   const along = (point: Point) => point.x * back.x + point.y * back.y
-  // The ends of a half circle point at the stage, so they need a weak preference for links across the view. Rows that
-  // stand closer than their seats need a strong one.
+  // The ends of a semicircle point at the stage, so they need a weak preference for sideways links. Rows that are closer
+  // together than their seats need a strong one.
   const [rows = []] = [1, 0.1]
     .map(preference => {
       const chains = new Chains(seats)
@@ -53,7 +53,7 @@ export function findRows<T extends Point>(seats: readonly T[], pitch: number, ba
     .map(({ row }) => row)
 }
 
-/** Seats that are linked to at most two others. `otherEnd` leads from each end of a chain to its other end. */
+/** Chains of seats, each linked to at most two others. `otherEnd` maps each end of a chain to the opposite end. */
 class Chains<T extends Point> {
   private readonly links: Map<T, T[]>
   private readonly otherEnd: Map<T, T>
@@ -65,13 +65,13 @@ class Chains<T extends Point> {
 
   ends = () => [...this.otherEnd.keys()]
 
-  /** The direction in which a chain leaves its end; undefined for a seat alone. */
+  /** The direction of a chain at its end; undefined for a single seat. */
   headingOf(end: T): Point | undefined {
     const inner = this.links.get(end)?.[0]
     return inner && directionOf(inner, end)
   }
 
-  /** Links two ends, unless that would close a ring or bend a row sharply. */
+  /** Links two ends, unless that would form a loop or a sharp bend. */
   link(a: T, b: T): void {
     const [farA, farB] = [this.otherEnd.get(a), this.otherEnd.get(b)]
     if (!farA || !farB || farA === b || !this.leadsTo(a, b) || !this.leadsTo(b, a)) return

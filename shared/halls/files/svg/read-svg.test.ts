@@ -8,7 +8,7 @@ const line = (xs: number[], y: number) => xs.map(x => circle(40 * x, y)).join(''
 const stage = (y: number) =>
   `<path d="M0,${y}h200v60h-200z"/><text transform="matrix(1 0 0 1 80 ${y + 30})">Stage</text>`
 
-it('finds the rows of each named group across its aisles, although rows stand as close as seats', () => {
+it('finds the rows of each named group across its aisles, even if rows are as close together as seats', () => {
   const block = [0, 40, 80].map(y => `<g>${line([0, 1, 2, 6, 7], y)}</g>`).join('')
   const trial = tried(
     svg(
@@ -42,7 +42,7 @@ it.each([60, 120, 180])('follows rows that curve through %i°, drawn with rotati
   }
 })
 
-it('letters from the stage, and asks for the front where there is none', () => {
+it('letters rows from the stage, and asks where the front is if there is no stage', () => {
   const seats = line([0, 1, 2], 0) + line([0, 1], 50)
   const fromBelow = ['Hall A: 1 2', 'Hall B: 1 2 3']
   expect(rowsIn(tried(svg(seats, stage(200))))).toEqual(fromBelow)
@@ -63,7 +63,7 @@ it.each([
   expect(rowsIn(tried(svg(...seats)))).toEqual([`${row}: 13 11`])
 })
 
-it('takes a group with a short name for a row only if its seats are one', () => {
+it('treats a group with a short name as a row only if its seats form one', () => {
   const groups = (...ys: number[]) =>
     svg(
       ...['K', 'L'].map(
@@ -74,13 +74,13 @@ it('takes a group with a short name for a row only if its seats are one', () => 
   expect(rowsIn(tried(groups(0, 50)))).toEqual(['K A: 1 2', 'K B: 1 2', 'L A: 1 2', 'L B: 1 2'])
 })
 
-it('does not take the ids of a drawing program for labels', () => {
+it('does not mistake a drawing program’s ids for labels', () => {
   expect(rowsIn(tried(svg(circle(0, 0, 'id="path815-3"'), circle(40, 0, 'id="circle77"'))))).toEqual([
     'Hall A: 1 2',
   ])
 })
 
-it('makes tables of large circles with seats around them', () => {
+it('treats large circles with seats around them as tables', () => {
   const table = (x: number) =>
     `<g transform="translate(${x})"><circle r="50"/>${circle(0, -75) + circle(75, 0) + circle(0, 75)}</g>`
   const { plan } = tried(svg(table(300), table(0)))

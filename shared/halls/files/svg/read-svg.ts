@@ -49,7 +49,7 @@ export function readSvg(shapes: readonly SvgShape[], reading: Reading): PlanDraf
   return zones ? { ...draft, zones } : draft
 }
 
-/** The drawing's texts, such as a key, that name nothing in the plan. */
+/** The drawing's text, such as a legend, that matches nothing in the plan. */
 function unusedTexts(shapes: readonly SvgShape[], seats: readonly DraftSeat[]): string[] {
   const names = seats.flatMap(({ section, row, label, zone = '' }) => [
     section,
@@ -85,7 +85,7 @@ function seatShapes(shapes: readonly SvgShape[]) {
   }
 }
 
-/** Drawing programs make it easy to paste a circle on top of itself, and some export its fill and its line apart. */
+/** It is easy to paste a circle on top of itself, and some drawing programs export its fill and stroke separately. */
 function withoutCopies(drawn: readonly SvgShape[], size: number, reading: Reading): SvgShape[] {
   const nearby = new Nearby<SvgShape>(size / 4)
   const copies = new Set<SvgShape>()
@@ -100,7 +100,7 @@ function withoutCopies(drawn: readonly SvgShape[], size: number, reading: Readin
   return drawn.filter(shape => !copies.has(shape))
 }
 
-/** The largest shape without seats that is called the stage or has that word on it. */
+/** The largest shape without seats that is named or labelled as the stage. */
 function stageOf(shapes: readonly SvgShape[], seats: readonly SvgShape[]): Point[] | undefined {
   const captions = shapes.filter(({ tag, name }) => tag === 'text' && isStageWord(name))
   const isStage = ({ tag, name, groups, points }: SvgShape) =>
@@ -115,14 +115,14 @@ function stageOf(shapes: readonly SvgShape[], seats: readonly SvgShape[]): Point
   return (stages.sort((a, b) => b.width * b.height - a.width * a.height)[0] ?? captions[0])?.points
 }
 
-/** Labels the seats after their ids. @returns false if the drawing has no such ids, or they are not wanted */
+/** Labels the seats from their ids. @returns false if the drawing has no such ids, or the user declines them */
 function takeAddresses(seats: ReadonlyMap<DraftSeat, SvgShape>, reading: Reading): boolean {
   const named = [...seats].flatMap(([seat, shape]) => {
     const address = addressOf(shape)
     return address ? { seat, ...address, section: address.section ?? seat.section } : []
   })
   if (named.length <= seats.size / 2) return false
-  // `c1` to `c300` is a count, and no row.
+  // `c1` to `c300` is a running count, not a row.
   const isCount = rowsOf(named).length === 1 && named.length > 60
   const names = named.map(({ row, label }) => `${row}-${label}`)
   if (reading.ask('ids', names, isCount ? 'positions' : 'ids') === 'positions') return false
@@ -132,7 +132,7 @@ function takeAddresses(seats: ReadonlyMap<DraftSeat, SvgShape>, reading: Reading
   return true
 }
 
-/** Labels the seats after where they stand. @returns them in the order of their rows */
+/** Labels the seats by position. @returns the seats in row order */
 function byPosition(
   seats: readonly DraftSeat[],
   tables: readonly TableWithSeats[],

@@ -15,18 +15,18 @@ import { seatsAtMost } from '../../plan'
 import type { Point } from '../../seating-blocks'
 import { boxOf, ellipse, middleOf, rectangle } from '../geometry'
 
-/** Something that an SVG draws, at its place on the page. `x` and `y` are its middle. */
+/** An SVG shape at its position on the page. `x` and `y` are its centre. */
 export interface SvgShape extends Point {
   tag: string
   points: Point[]
   width: number
   height: number
   fill: string | undefined
-  /** Its id or title; for a text, the text. */
+  /** Its id or title, or the content of a text element. */
   name: string
-  /** The names of the groups around it, the outermost first. */
+  /** The names of its enclosing groups, outermost first. */
   groups: readonly string[]
-  /** Its and its groups' `data-` attributes. */
+  /** The `data-` attributes of the shape and its groups. */
   data: Readonly<Record<string, string>>
 }
 
@@ -45,7 +45,7 @@ export function shapesOf(root: XmlElement): SvgShape[] {
   const shapes: SvgShape[] = []
   let visited = 0
   const visit = (element: XmlElement, outer: Inherited, usedAs?: string) => {
-    // `use` can refer to itself, or multiply a drawing without end.
+    // `use` can refer to itself, or multiply a drawing without limit.
     if (++visited > elementsAtMost) throw new UnreadableFile('too-many-seats', seatsAtMost)
     if (outer.depth > depthAtMost) throw new UnreadableFile('broken')
     const { attributes } = element
@@ -80,7 +80,7 @@ export function shapesOf(root: XmlElement): SvgShape[] {
 const descendantsOf = (element: XmlElement): XmlElement[] =>
   childrenOf(element).flatMap(child => [child, ...descendantsOf(child)])
 
-/** Illustrator writes `_x31_` for a character that an id cannot have, and `_1_` after an id that it has used before. */
+/** Illustrator escapes characters that are invalid in an id as `_x31_`, and appends `_1_` to duplicate ids. */
 function nameOf(element: XmlElement): string {
   if (tagOf(element) === 'text') return element.text.trim()
   const { id = '', 'inkscape:label': label, 'data-name': given } = element.attributes

@@ -24,7 +24,7 @@ export function tablesOf(larger: readonly SvgShape[], seats: readonly DraftSeat[
   })
 }
 
-/** Tables are counted from the front and from the left; their seats clockwise, from the top or from a gap. */
+/** Tables are numbered from the front and from the left. Their seats are numbered clockwise, from the top or from a gap. */
 export function numberTables(tables: readonly TableWithSeats[], back: Point, size: number): DraftSeat[] {
   const depthOf = ({ table }: TableWithSeats) => table.x * back.x + table.y * back.y
   const inOrder = tables.toSorted((a, b) =>

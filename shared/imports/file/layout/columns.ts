@@ -12,14 +12,14 @@ export interface Matched {
 export const columnsOf = ({ match }: Matched, ...fields: ImportField[]): number[] =>
   match.flatMap((field, n) => (field && fields.includes(field) ? n : []))
 
-/** A row with other texts in some of its cells. */
+/** A copy of a row with some cells replaced. */
 export function withCells({ cells, ...line }: SheetLine, changed: Iterable<readonly [number, string]>): SheetLine {
   const next = [...cells]
   for (const [n, cell] of changed) next[n] = cell
   return { ...line, cells: Array.from(next, cell => cell ?? '') }
 }
 
-/** It comes first, so that a row with too many cells still has too many. */
+/** Prepends the column, so that a row with too many cells still has too many. */
 export const withColumn = (
   { headings, match, rows }: Matched,
   field: ImportField,

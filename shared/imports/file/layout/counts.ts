@@ -4,7 +4,7 @@ import { partyIn } from '../cells'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
-/* A small number beside a party may count its tickets. */
+/* A small number next to a party may be a ticket count. */
 
 /** How many tickets a row seems to have. Several seats count as two. */
 function ticketsIn(table: Matched, { cells }: SheetLine): number {
@@ -14,7 +14,10 @@ function ticketsIn(table: Matched, { cells }: SheetLine): number {
   return sum(counts) || (columnsOf(table, 'seat').some(n => /\d\D+\d/.test(cells[n] ?? '')) ? 2 : 1)
 }
 
-/** Under `Cancelled` or `Scanned`, a `1` is no yes where other rows have more. Otherwise the manager says what it is for a party. */
+/**
+ * Under `Cancelled` or `Scanned`, `1` is a count rather than a yes if other rows have larger numbers. Otherwise the
+ * manager is asked what it means for a party.
+ */
 export function withOnesCounted(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'isCancelled', 'isScanned').map(n => ({
     n,
@@ -35,7 +38,7 @@ export function withOnesCounted(table: Matched, reading: Reading): Matched {
   return columns.length > 0 ? { ...table, rows: table.rows.map(counted) } : table
 }
 
-/** Under `Refunded`, whole numbers that are never more than their rows' tickets may count those. */
+/** Under `Refunded`, whole numbers that never exceed their row's ticket count may be counts rather than amounts. */
 export function withRefundsCounted(table: Matched, reading: Reading): Matched {
   const [at = -1] = columnsOf(table, 'refunded')
   const refunded = table.rows.filter(({ cells }) => /[1-9]/.test(cells[at] ?? ''))

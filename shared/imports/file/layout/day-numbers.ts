@@ -4,7 +4,7 @@ import { columnsOf, type Matched, withCells } from './columns'
 
 const [firstDayMs, dayMs] = [Date.parse('1899-12-30'), 86_400_000]
 
-/** A spreadsheet counts days, and may save that number in place of the date: `46752` is the last day of 2027. */
+/** A spreadsheet may save a date as its serial number: `46752` is the last day of 2027. */
 export function withoutDayNumbers(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'start', 'soldAt', 'from', 'until', 'issuedAt', 'newsletterAt', 'leftAt')
   function dated(row: SheetLine): SheetLine {

@@ -4,7 +4,7 @@ import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { spread } from './times'
 
-/** The first day of `29 Dec - 3 Jan 2027` has its year from the last. */
+/** The first date in `29 Dec - 3 Jan 2027` gets its year from the last. */
 function inYearUpTo(first: string, last: string): string {
   const end = dayIn(last, 'day-first') ?? ''
   const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
@@ -20,14 +20,14 @@ const monthFirst =
 const betweenDays = /(?<=\d\D{0,2}|\d\S* \p{L}{3,9}) ?(?:[,&+]| and | und |(?<=\.)\/) ?(?!\d{4}| )/u
 const betweenEnds = / [-–] |(?<=^\D*\d\d?\D{0,2}|\d\.)[-–](?=\D*\d\d?(?:\D{0,2} |[./]|$))| (?:to|bis) /
 
-/** A day with the month and the year of a later one, as far as it lacks them. */
+/** Fills in a date's missing month and year from a later date. */
 function completed(day: string, later: string): string {
   const rest = later.replace(/^\D*\d\d?(st|nd|rd|th|\.(?= ))?/, '')
   const isBare = bareDay.test(day) && !(isDate(day) && /^\D/.test(later.replace(/^\p{L}+\.?,? (?=\d)/u, '')))
   return inYearUpTo(isBare ? day.replace(/\.$/, rest.startsWith('.') ? '' : '.') + rest : day, later)
 }
 
-/** `5, 6 & 7 March` and `5/6 March` as their days, and `Fri 5 - Sat 6 March` as its first and its last. */
+/** Expands `5, 6 & 7 March` and `5/6 March` into dates, and `Fri 5 - Sat 6 March` into a start and an end. */
 function daysIn(cell: string): { start: string; end?: string }[] {
   const listed = cell
     .replace(/^(\p{L}{2,9})\.? ?[-–] ?(\p{L}{2,9})\.?,? (\d\d?\p{L}{0,2}) ?[-–] ?(?=\d)/u, '$1 $3 - $2 ')
@@ -35,7 +35,7 @@ function daysIn(cell: string): { start: string; end?: string }[] {
     .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
     .split(betweenDays)
     .map(range => range.split(betweenEnds))
-  // The last day has the month, so they are read backwards.
+  // Only the last date has the month, so read them backwards.
   let later: string | undefined
   for (const ends of listed.toReversed())
     for (const [n, day] of [...ends.entries()].reverse()) {
@@ -65,7 +65,7 @@ function pairsIn(row: SheetLine, dayAt: number, timeAt: number, reading: Reading
     : [[]]
 }
 
-/** A row that lists several days is a row for each. */
+/** Splits a row that lists several dates into one row per date. */
 export function withOneDayEach(table: Matched, reading: Reading): Matched {
   const [[at = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
   const rows = table.rows.flatMap(row =>

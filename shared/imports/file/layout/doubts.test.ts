@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { read } from '../../../testing/list-sheets'
 import { read as readTickets } from '../../../testing/ticket-sheets'
 
-it('asks what an unread column says against a ticket, unless its row is cancelled anyway', () => {
+it('asks about an unread column that casts doubt on a ticket, unless its row is cancelled anyway', () => {
   const lines = [
     'Order,Event,Seat,Status,Valid,Reason',
     'K1,Gala,F1,paid,yes,',

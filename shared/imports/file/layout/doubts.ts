@@ -9,17 +9,20 @@ import type { ImportQuestionId } from '../questions'
 import { type Reading, shortened } from '../reading'
 import { columnsOf, type Matched, withColumn } from './columns'
 
-/* No list of headings is complete. So a column that is not read may still speak against a row, and then the trial asks. */
+/*
+ * No list of headings can be complete, so an unread column may still suggest that a row is invalid. The import preview
+ * then asks about it.
+ */
 
 interface AmbiguityRule {
-  /** Words against a row: in a cell, or in the heading of a cell with a mark. */
+  /** Words that cast doubt on a row, either in a cell or in the heading of a marked cell. */
   against: RegExp
-  /** Further words that are against rows only in their title. */
+  /** Additional words that cast doubt on rows only when they appear in a title. */
   titles: RegExp
-  /** Headings under which a no is against a row. */
+  /** Headings under which "no" casts doubt on a row. */
   inFavour: RegExp
   question: ImportQuestionId
-  /** The answers are written into this field, except the one that leaves the row as it is. */
+  /** The field that answers are written to, except for the answer that leaves the row unchanged. */
   field: ImportField
   cells: Record<string, string>
 }
@@ -74,13 +77,16 @@ const opensSale =
   /^(onsale(from|date|at)?|(sales?|booking)(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
 const endsConsent = /^(consent|gdpr|optin|permission)(expir\w+|ends?|validuntil|until)/
 const remarkAtMost = 80
-/** Stands for a block's title, and for a struck row of a kind that knows no cancelled ones. */
+/** The placeholder for a block's title, and for a struck-through row of a kind that has no cancelled state. */
 const leftOut = 'left out'
-/** What may stand beside such words in a title. */
+/** Other words that may accompany those words in a title. */
 const ofTitle =
   /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|seats|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
 
-/** Whether a row's one cell, such as `Used vouchers` or `Still to pay`, speaks against all rows below it. A name or a code does not. */
+/**
+ * Whether a row's only cell, such as `Used vouchers` or `Still to pay`, casts doubt on all rows below it. A name or a
+ * code does not.
+ */
 function isTitleAgainst(cell: string, { against, titles }: AmbiguityRule): boolean {
   const words = folded(cell)
   const left = (text: string) =>
@@ -90,11 +96,11 @@ function isTitleAgainst(cell: string, { against, titles }: AmbiguityRule): boole
   )
 }
 
-/** A title without the names of the venue's performances, which may have any words. */
+/** Strips the names of the venue's performances from a title, since they may contain any words. */
 const besideShows = (title: string, { venue }: Reading): string =>
   venue.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
 
-/** Whether a text that is known to be a title has a word against its rows, as `Returned to the box office` has. */
+/** Whether a known title contains a word that casts doubt on its rows, as in `Returned to the box office`. */
 function speaksAgainst(title: string, doubt: AmbiguityRule, reading: Reading): boolean {
   const words = besideShows(title, reading).replace(
     /\b(excl\w*|without|net of|less|ohne|no (?=refund|return|exchang))\b.*/,
@@ -103,7 +109,7 @@ function speaksAgainst(title: string, doubt: AmbiguityRule, reading: Reading): b
   return isTitleAgainst(title, doubt) || doubt.against.test(words) || doubt.titles.test(words)
 }
 
-/** `Cancelled` alone is about its performance. In `Matinee cancelled` or `Cancelled if wet` it may be about something else. */
+/** `Cancelled` alone refers to the performance. In `Matinee cancelled` or `Cancelled if wet`, it may refer to something else. */
 function ofCancelling(remark: string) {
   if (!/cancel|abgesagt|fällt/i.test(remark)) return {}
   return /(^|: )\W*(cancel+ed|abgesagt|entfällt|fällt aus)\W*$/i.test(remark)
@@ -111,10 +117,10 @@ function ofCancelling(remark: string) {
     : { isInDoubt: true }
 }
 
-/** A yes, a date, a sum above 0, or any other word. */
+/** A yes, a date, an amount above 0, or any other word. */
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
 
-/** Gives what a cell under this heading says against its row, if anything. */
+/** Returns a function that finds the objection, if any, that a cell under this heading raises about its row. */
 export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Reading) {
   const { against, inFavour } = doubts[kind]
   const today = new Date(venue.nowMs).toISOString().slice(0, 10)
@@ -129,7 +135,7 @@ export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Re
   const isEnd = kind === 'customers' && endsConsent.test(plain(heading))
   return (cell: string): string | undefined => {
     if (isEnd) return isDate(cell) && !isAhead(cell) ? heading : undefined
-    // The venue keeps no first day for a card.
+    // The venue does not store a start date for gift cards.
     if (kind === 'gift-cards' && /^(validfrom|startdate|gultigab)$/.test(plain(heading)))
       return isAhead(cell) ? `${heading}: ${cell}` : undefined
     if (isAgainst && !isOpening) return isMark(cell) ? heading : undefined
@@ -145,7 +151,10 @@ export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Re
   }
 }
 
-/** Asks what each such remark means, and gives the rows their answers as a further column. @param titles those of the whole list */
+/**
+ * Asks what each such remark means, and adds the answers to the rows as an extra column. @param titles the titles of the
+ * whole list
+ */
 export function withDoubtsSettled(
   kind: ImportKind,
   table: Matched,
@@ -153,7 +162,7 @@ export function withDoubtsSettled(
   reading: Reading,
 ): Matched {
   const { against, inFavour, question, field, cells: cellOf } = doubts[kind]
-  // A code and a performance keep no note, and a performance's type only sorts it.
+  // Codes and performances have no notes, and a performance's type is only a category.
   const isRead = (matched: string) =>
     matched && matched !== 'type' && !(matched === 'notes' && (question === 'code-status' || kind === 'events'))
   const unread = table.match.flatMap((matched, n) => {
@@ -171,7 +180,7 @@ export function withDoubtsSettled(
   const [states, marks] = [columnsOf(table, 'status'), columnsOf(table, 'isCancelled', 'isOptedOut')]
   const isEnded = ({ cells }: SheetLine) =>
     states.some(n => against.test(folded(cells[n] ?? ''))) || marks.some(n => isMark(cells[n] ?? ''))
-  // Where each row has a state, a title such as `Sales and refunds` only says what the list has.
+  // If each row has its own state, a title such as `Sales and refunds` only describes the list.
   const topTitle = titles.find(title =>
     states.length + marks.length > 0
       ? isTitleAgainst(title, doubts[kind])
@@ -199,7 +208,7 @@ export function withDoubtsSettled(
         return leftOut
       }
       if (topTitle && blockTitle === shortened(topTitle) && namesShow(title)) return ''
-      // Among customers it may be a name or the next title, so the rows from here on have a question of their own.
+      // In a customer list this may be a name or the next title, so the following rows get a separate question.
       blockTitle = kind === 'customers' && blockTitle ? `${blockTitle.split(' … ')[0]} … ${title}` : undefined
     }
     const example = cells.filter(Boolean).slice(0, 3).join(' ')

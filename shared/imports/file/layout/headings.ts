@@ -5,9 +5,9 @@ import { inCents } from '../column-looks'
 import { fieldNamed, replacingField } from '../columns'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
-/* What a heading says about its cells, beyond their field. */
+/* Information that a heading gives about its cells, other than their field. */
 
-/** A filled cell under `New date` replaces the row's date. */
+/** A non-empty cell under `New date` replaces the row's date. */
 export function withNewValues(kind: ImportKind, table: Matched): Matched {
   const columns = table.match.flatMap((field, n) =>
     field && replacingField(kind, table.headings[n] ?? '') === field
@@ -25,7 +25,7 @@ export function withNewValues(kind: ImportKind, table: Matched): Matched {
   return columns.length > 0 ? { ...table, rows: table.rows.map(replaced) } : table
 }
 
-/** The sums under `Price (€)` are in that currency. A title's row keeps its one cell. */
+/** Amounts under `Price (€)` are in that currency. A title row keeps its single cell. */
 export function withCurrency(table: Matched): Matched {
   const [currency] = columnsOf(table, 'price', 'total', 'paidSum', 'balance', 'value').flatMap(
     n => currencyIn(/[€£]|\b(EUR|GBP|USD|CHF)\b/.exec(table.headings[n] ?? '')?.[0] ?? '') ?? [],
@@ -35,7 +35,7 @@ export function withCurrency(table: Matched): Matched {
     : table
 }
 
-/** A database may count sums in cents, and then says so in the heading. */
+/** A database may store amounts in cents, and indicate this in the heading. */
 export function withoutCents(table: Matched): Matched {
   const columns = table.match.flatMap((field, n) => (field && inCents.test(table.headings[n] ?? '') ? n : []))
   const converted = (row: SheetLine) =>
@@ -48,7 +48,7 @@ export function withoutCents(table: Matched): Matched {
   return columns.length > 0 ? { ...table, rows: table.rows.map(converted) } : table
 }
 
-/** A column that the manager has put into the notes keeps its heading there. */
+/** A column that the manager maps to the notes keeps its heading there. */
 export function withNotesNamed(kind: ImportKind, table: Matched): Matched {
   const { headings } = table
   const columns = columnsOf(table, 'notes').filter(

@@ -48,7 +48,7 @@ import {
   withWeekdaysApart,
 } from './times'
 
-/** People lay a sheet out for the eye. The readers need rows that each say everything by themselves. */
+/** Sheets are laid out for people to read, but the readers need self-contained rows. */
 export function asPlainRows(
   kind: ImportKind,
   given: Matched,

@@ -7,7 +7,10 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 const worded = (parts: ReturnType<typeof partyIn>) =>
   parts.map(({ count, priceName }) => `${count} x ${priceName}`).join(', ')
 
-/** A cell such as `2 x Adult, 1 x Programme` keeps its tickets, and its articles go into the notes. Without tickets, it is an article's row. */
+/**
+ * A cell such as `2 x Adult, 1 x Programme` keeps its tickets, and its merchandise moves to the notes. Without tickets,
+ * it is a merchandise row.
+ */
 export function withItemsApart(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'quantity', 'priceName')
   const found = table.rows.map(row => {

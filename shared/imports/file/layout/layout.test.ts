@@ -3,7 +3,7 @@ import { read } from '../../../testing/ticket-sheets'
 
 const performancesIn = (lines: string[]) => read(lines).entries.map(entry => entry.performance)
 
-it('takes each performance from the title above its rows, and puts no row under a title that it does not know', () => {
+it('takes each performance from the title above its rows, and assigns no rows to an unknown title', () => {
   const lines = [
     'Door list',
     'The Salt Road - Sat 27 March 2027 7.30pm',
@@ -23,7 +23,7 @@ it('takes each performance from the title above its rows, and puts no row under 
   })
 })
 
-it('finds a date beside the name of a performance', () => {
+it('finds a date next to the name of a performance', () => {
   const rows = [
     '"Gala (30 Apr 2027, 8pm)",F1,20',
     '27/03/2027 19:30 Salt Road,F1,20',
@@ -32,7 +32,7 @@ it('finds a date beside the name of a performance', () => {
   expect(performancesIn(['Performance,Seat,Price', ...rows])).toEqual(['gala', 'play'])
 })
 
-it('repeats an order and a performance in empty cells, but gives a nameless sale to no earlier buyer', () => {
+it('fills empty order and performance cells from above, but does not assign an anonymous sale to an earlier buyer', () => {
   const { entries, asked } = read([
     'Order,Name,Event,Seat,Price',
     'K1,Ann Lee,Gala,F1,20',
@@ -49,7 +49,7 @@ it('repeats an order and a performance in empty cells, but gives a nameless sale
   expect(asked).toMatchObject({ 'as-above': 'above' })
 })
 
-it('takes a plain date beside that of the performance for the day of the sale', () => {
+it('treats a plain date next to the performance date as the date of sale', () => {
   const { entries } = read([
     'Order,Date,Time,Show,Performance,Seat',
     'K1,13/11/2026,10:15,Gala,30/04/2027 20:00,F1',
@@ -57,12 +57,12 @@ it('takes a plain date beside that of the performance for the day of the sale', 
   expect(entries).toMatchObject([{ performance: 'gala', order: { at: '2026-11-13T11:00:00.000Z' } }])
 })
 
-it('repeats an order under a title too', () => {
+it('also fills an order down under a title', () => {
   const { entries } = read(['Gala', 'Order,Name,Seat,Price', 'K1,Ann Lee,F1,20', ',,F2,10'])
   expect(entries.map(({ order }) => order.buyer?.name)).toEqual(['Ann Lee', 'Ann Lee'])
 })
 
-it('shares an order’s sum among its rows, and asks where that is not certain', () => {
+it('splits an order’s total across its rows, and asks if that is uncertain', () => {
   const pricesIn = (heading: string, second: string, answer?: string) => {
     const lines = [
       `Order,Event,Seat,${heading}`,
@@ -80,7 +80,7 @@ it('shares an order’s sum among its rows, and asks where that is not certain',
   expect(pricesIn('Total', '12.00')).toEqual([48_00, 12_00, 24_00])
 })
 
-it('gives a party’s further rows its buyer and its state, also without order numbers and with ditto marks', () => {
+it('copies a party’s buyer and state to its other rows, even without order numbers or with ditto marks', () => {
   const { entries } = read([
     'Name,Event,Seat,Price,Status',
     'Flo King,Gala,F1,18,Reserved',
@@ -96,7 +96,7 @@ it('gives a party’s further rows its buyer and its state, also without order n
   ])
 })
 
-it('knows a show by its short name in a title', () => {
+it('recognises a show by its short name in a title', () => {
   expect(performancesIn(['Salt Road Sat 27 March 2027 7.30pm', 'Name,Seat,Price', 'Ann Lee,F1,20'])).toEqual([
     'play',
   ])

@@ -6,7 +6,7 @@ import { columnsOf, type Matched, withCells } from './columns'
 
 const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
 
-/** Alone in its column, an `x` is a yes. Beside ticks it is a no, and beside `Y` it is in doubt. */
+/** If a column has no other marks, `x` means yes. Alongside ticks it means no, and alongside `Y` it is ambiguous. */
 export function withCrosses(table: Matched): Matched {
   const isX = (cell = '') => /^[x×]$/i.test(cell)
   const crosses = table.match.flatMap((field, n): (readonly [number, string])[] => {
@@ -22,7 +22,7 @@ export function withCrosses(table: Matched): Matched {
   return crosses.length > 0 ? { ...table, rows: table.rows.map(crossed) } : table
 }
 
-/** Words may follow a tick or a cross, and are then read as they are after a yes or a no. */
+/** Words after a tick or a cross are read as if they followed a yes or a no. */
 export function withTicksWorded(table: Matched): Matched {
   const worded = (cell: string) =>
     cell.replace(/^[✓✔☑✅√]+\ufe0f? ?(?=.*[\p{L}\d])/u, 'Yes ').replace(/^[✗✘❌]+ ?(?=.*[\p{L}\d])/u, 'No ')
@@ -32,7 +32,10 @@ export function withTicksWorded(table: Matched): Matched {
   return { ...table, rows }
 }
 
-/** Under `Redeemed`, `28.11` may be a day or a sum. Only among other sums and no dates is it surely one too. */
+/**
+ * Under `Redeemed`, `28.11` may be a date or an amount. It is certainly an amount only if the column has other amounts
+ * and no dates.
+ */
 export function withDaysOfUse(table: Matched, reading: Reading): Matched {
   const mayBeDay = (cell = '') => /^\d\d?\.\d\d?$/.test(cell) && isDate(`${cell}.`)
   const doubts = columnsOf(table, 'spent').flatMap(n => {

@@ -10,7 +10,7 @@ import { evenWeights } from '../tickets/sums'
 import { columnsOf, type Matched, withCells } from './columns'
 import { performance } from './repeated'
 
-/** The rows of each order, by its number. A list without numbers has an order for each buyer and performance, if it names seats or barcodes. */
+/** Groups rows by order number. Without order numbers, a list with seats or barcodes has one order per buyer and performance. */
 export function rowsByOrder(table: Matched): Map<string | number, SheetLine[]> {
   const [numberAt = -1] = columnsOf(table, 'order')
   const isByBuyer = numberAt < 0 && columnsOf(table, 'seat', 'barcode').length > 0
@@ -26,7 +26,10 @@ export function rowsByOrder(table: Matched): Map<string | number, SheetLine[]> {
   return byNumber
 }
 
-/** A list without prices may have an order's sum in each of its rows, or in only one. Its tickets then share that sum. */
+/**
+ * A list without prices may give an order's total in each of its rows, or in only one. The total is then split across its
+ * tickets.
+ */
 export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   const [[countAt = -1], [currencyAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'currency')]
   const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]
@@ -44,7 +47,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
     const currency = currencyIn(rows[0]?.cells[currencyAt] || cell) ?? reading.venue.currency
     return { currency, minor: other ? undefined : minorIn(cell, currency) }
   }
-  /** How many different prices the tickets have, if each sum is that of these rows. */
+  /** How many distinct ticket prices result if each total covers one of these groups of rows. */
   const pricesIf = (groups: readonly (readonly SheetLine[])[]) =>
     new Set(
       groups.map(rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, count) => all + count)),
@@ -86,7 +89,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   return { ...table, rows: table.rows.map(row => shared.get(row) ?? row) }
 }
 
-/** A list with a row for each seat may repeat how many its order has. */
+/** A list with one row per seat may repeat the order's ticket count in each row. */
 export function withoutOrderCounts(table: Matched): Matched {
   const [[countAt = -1], [seatAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'seat')]
   const orders = [...rowsByOrder(table).values()]

@@ -8,7 +8,7 @@ import { dateParts, type ImportField, paymentParts } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
-/** Where all columns of a field are its parts, the first gets what they say together. */
+/** If all of a field's columns are parts of it, combines them into the first. */
 function joinedBy(
   table: Matched,
   field: ImportField,
@@ -27,7 +27,7 @@ function joinedBy(
   return { ...table, rows }
 }
 
-/** A sheet may have a column for each of a row's seats, and one for each payment, such as `Cash` and `Card`, or for each discount. */
+/** A sheet may have a separate column for each seat in a row, each payment (such as `Cash` and `Card`) or each discount. */
 export function withPartsTogether(table: Matched, { venue }: Reading): Matched {
   function added(cells: string[]): string {
     const currency = currencyIn(cells.join(' ')) ?? venue.currency
@@ -43,7 +43,7 @@ export function withPartsTogether(table: Matched, { venue }: Reading): Matched {
     words => /^seat \d$/.test(words),
     cells => cells.join(', '),
   )
-  // The manager may choose a column that the till does not know, such as `Theatre tokens`.
+  // The manager may choose a column that the till does not recognise, such as `Theatre tokens`.
   const paid = joinedBy(
     seated,
     'paidSum',
@@ -53,7 +53,7 @@ export function withPartsTogether(table: Matched, { venue }: Reading): Matched {
   return joinedBy(paid, 'discount', () => true, added)
 }
 
-/** A date's weekday and its month may have columns of their own. */
+/** A date's weekday and month may be in separate columns. */
 export function withDateTogether(table: Matched): Matched {
   const isApart = table.headings.some(
     (heading, n) => table.match[n] === 'start' && dateParts.test(wordsIn(heading)),

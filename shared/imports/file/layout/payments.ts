@@ -13,7 +13,7 @@ import { rowsByOrder } from './order-sums'
 const deposit =
   /^(?:no? ?[-–,] ?)?(?:(?:deposit|anzahlung):? (.+?)|(.+) (?:dep(?:osit|\.)?|anzahlung|so far|only|on account|of (?:[€£$]\S+|\d+[.,]\d\d)))(?: paid)?$/i
 
-/** A payment's cell may say how, as in `£60 cash`. */
+/** A payment cell may include the method, as in `£60 cash`. */
 export function withWaysApart(table: Matched): Matched {
   const [at = -1] = [...columnsOf(table, 'isPaid', 'paidSum'), ...columnsOf(table, 'total')]
   const said = table.rows.map(({ cells }) => {
@@ -23,7 +23,7 @@ export function withWaysApart(table: Matched): Matched {
   })
   if (!said.some(Boolean)) return table
   const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, said[n].paid]]) : row))
-  // Beside a price, an empty way says nothing about the other rows.
+  // In a price column, a method given in some rows implies nothing about the rows without one.
   return withColumn(
     { ...table, rows },
     table.match[at] === 'total' ? 'notes' : 'paidBy',
@@ -31,7 +31,7 @@ export function withWaysApart(table: Matched): Matched {
   )
 }
 
-/** Among the yeses and noes under `Paid`, a cell may be the sum that was paid, such as `£30` or `£20 deposit`. */
+/** In a yes/no `Paid` column, a cell may hold the amount paid, such as `£30` or `£20 deposit`. */
 export function withDepositsApart(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'isPaid')
   const said = table.rows.map(({ cells: { [at]: cell = '' } }) => {
@@ -44,7 +44,7 @@ export function withDepositsApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'paidSum', (_, n) => said[n]?.sum ?? '')
 }
 
-/** Among the yeses and noes under `Refunded`, a cell may be the sum. */
+/** In a yes/no `Refunded` column, a cell may hold the amount. */
 export function withRefundsApart(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'isCancelled').filter(n =>
     /refund|erstatt/i.test(table.headings[n] ?? ''),
@@ -57,7 +57,7 @@ export function withRefundsApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'refunded', (_, n) => sums[n] ?? '', table.headings[at])
 }
 
-/** Under a row's sum, a cell may be the price of each ticket, such as `£18.50 each` or `2 x £18.50`. */
+/** In a total column, a cell may give the price per ticket, such as `£18.50 each` or `2 x £18.50`. */
 export function withEachApart(table: Matched): Matched {
   const [[priceAt], [totalAt], [countAt = -1]] = [
     columnsOf(table, 'price'),
@@ -82,7 +82,10 @@ export function withEachApart(table: Matched): Matched {
   )
 }
 
-/** Beside each ticket's price, a list may repeat what was paid of its whole order, or what is left. The tickets then share that. */
+/**
+ * Next to each ticket's price, a list may repeat the amount paid or outstanding for the whole order. That amount is then
+ * split across the tickets.
+ */
 export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const [priceAt = -1, countAt = -1, currencyAt = -1] = (['price', 'quantity', 'currency'] as const).map(
     field => columnsOf(table, field)[0],
@@ -103,7 +106,7 @@ export function withPaymentsShared(table: Matched, reading: Reading): Matched {
       const [minor = 0, other] = new Set(rows.flatMap(row => minorAt(row, at) ?? []))
       return { number, rows, minor, isOne: other === undefined }
     })
-    // One ticket's price is a usual deposit or refund too.
+    // The price of one ticket is also a common deposit or refund amount.
     const isOneTicket = ({ cells }: SheetLine) =>
       cells[at] &&
       (isRefund

@@ -13,7 +13,7 @@ const isWhen = (text: string) => isDate(text.replace(timeOfDay, ''))
 
 const textOf = ({ cells }: SheetLine) => cells.filter(Boolean).join(' ')
 
-/** A list without a column for the performance may name it above its rows, and another one further down. */
+/** A list without a performance column may name each performance in a title above its rows. */
 export function withTitles(table: Matched, titles: readonly SheetLine[], { venue }: Reading): Matched {
   const isNamed = (text: string) =>
     [text, apart(text.replace(timeOfDay, '')).name].some(said =>
@@ -35,7 +35,7 @@ export function withTitles(table: Matched, titles: readonly SheetLine[], { venue
   for (const row of table.rows)
     if (isTitle(row)) above.push(textOf(row))
     else {
-      // A date alone is another one of the same show.
+      // A date on its own is another performance of the same show.
       if (above.length > 0)
         title = titleIn(above.every(isWhen) ? [apart(title.replace(timeOfDay, '')).name, ...above] : above)
       above = []
@@ -46,8 +46,8 @@ export function withTitles(table: Matched, titles: readonly SheetLine[], { venue
 }
 
 /**
- * `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` as a name and a date. One of the venue's `shows` is kept whole,
- * such as `Black Friday`.
+ * Splits `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` into a name and a date. A name in `shows`, such as `Black
+ * Friday`, is never split.
  */
 function apart(text: string, shows: readonly { name: string }[] = []): { name: string; date: string } {
   const words = text.split(' ')
@@ -79,7 +79,7 @@ export function withTimeOfDayApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'time', (_, n) => words[n]?.word ?? '')
 }
 
-/** Beside a performance with its date, a plain `Date` on which the venue never plays it is that of the sale. */
+/** If the performance already has a date, a plain `Date` column that matches none of its dates is the date of sale. */
 export function withDayOfSale(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [dayAt = -1]] = [columnsOf(table, 'event'), columnsOf(table, 'start')]
   if (!/^(date|datum)$/i.test(table.headings[dayAt] ?? '') || table.match.includes('soldAt')) return table
@@ -97,7 +97,7 @@ export function withDayOfSale(table: Matched, { venue }: Reading): Matched {
     : { ...table, match: table.match.with(dayAt, 'soldAt') }
 }
 
-/** Without a column for the date, that may stand beside the performance's name. */
+/** Without a date column, the date may be next to the performance's name. */
 export function withDatesApart(table: Matched, { venue }: Reading): Matched {
   const [at] = columnsOf(table, 'event')
   if (at === undefined || columnsOf(table, 'start').length > 0) return table
@@ -109,7 +109,7 @@ export function withDatesApart(table: Matched, { venue }: Reading): Matched {
   return withColumn({ ...table, rows }, 'start', (_, n) => partsAt(n)?.date ?? '')
 }
 
-/** An article's row may have its name in the place of the show's. It is then for the show above. */
+/** A merchandise row may have the item's name in the show column. It then belongs to the show above. */
 export function withArticlesApart(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [nameAt]] = [columnsOf(table, 'event'), columnsOf(table, 'priceName')]
   const placed = columnsOf(table, 'start', 'seat', 'barcode')

@@ -10,7 +10,7 @@ const daysOff = new RegExp(
   'i',
 )
 
-/** A performance keeps no note. So the trial lists them, and one such as `Dark Wed` goes to the days of its run. */
+/** Performances have no notes, so the import preview lists them. A note such as `Dark Wed` is applied to the run's dates. */
 export function withNotesListed(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [nameAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'name', 'production')]
   const notes = columnsOf(table, 'notes')
@@ -22,7 +22,7 @@ export function withNotesListed(table: Matched, reading: Reading): Matched {
       !day.includes('(') &&
       (!isDate(day) || columnsOf(table, 'end').some(at => isDate(row.cells[at] ?? '')))
     const [, days] = (isRun && daysOff.exec(note)) || []
-    // A note that speaks against its row gets a question of its own.
+    // A note that casts doubt on its row gets its own question.
     if (!days && objectionsUnder('', 'events', reading)(note)) return row
     reading.ask(days ? 'days-off' : 'event-notes', `${row.cells[nameAt]}: ${note}`)
     return days

@@ -3,12 +3,12 @@ import type { ImportField } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
-/** A row in which the columns of `when` are all empty has these fields from the row above. */
+/** If all of a row's `when` columns are empty, it inherits these fields from the row above. */
 interface Repeated {
   needs: ImportField[]
   when: ImportField[]
   fields: ImportField[]
-  /** Empty cells may as well be unknown, so somebody must say. */
+  /** Empty cells could also mean unknown, so the manager must decide. */
   isInDoubt?: true
 }
 
@@ -46,7 +46,7 @@ export const ofProduction: Repeated = {
 
 export const ofDay: Repeated = { needs: ['time'], when: ['start'], fields: ['start'], isInDoubt: true }
 
-/** The manager has said of these rows that they are as the row above. */
+/** The rows that the manager has confirmed are the same as the row above. */
 const filled = new WeakSet<SheetLine>()
 
 export function filledDown(
@@ -63,7 +63,7 @@ export function filledDown(
     if (hasCell(row, empty)) above = row
     const { cells = [] } = above ?? {}
     const example = row.cells.filter(Boolean)
-    // A seat alone may be a further one of the booking above, or unsold.
+    // A seat on its own may be part of the booking above, or unsold.
     const isSeatAlone =
       fields.includes('order') &&
       hasCell(row, seats) &&
@@ -89,7 +89,10 @@ export function filledDown(
   return { ...table, rows }
 }
 
-/** A row that repeats its performance, and says nothing of an order, may belong to the one above. With a barcode, it usually does. */
+/**
+ * A row that repeats its performance but has no order details may belong to the order above. If it has a barcode, it
+ * usually does.
+ */
 export function withOrdersContinued(table: Matched, reading: Reading): Matched {
   const [[orderAt = -1], [codeAt = -1]] = [columnsOf(table, 'order'), columnsOf(table, 'barcode')]
   const ofWhole = columnsOf(table, 'order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer)

@@ -3,7 +3,7 @@ import { dayIn, timeIn } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
-/** `8-10pm` as its start and its end. Any other text is a start. */
+/** Splits `8-10pm` into a start and an end. Any other text is a start. */
 function spanIn(text: string): { start: string; end?: string } {
   const [from = '', to = '', more] = text.split(/ ?[-–] ?| (?:to|till|until|bis) /i)
   if (/^midnight$/i.test(to)) return spanIn(`${from}-12am`)
@@ -11,15 +11,15 @@ function spanIn(text: string): { start: string; end?: string } {
   if (/^late$/i.test(to)) return { start: from }
   if (!end || more) return { start: text }
   const [half = ''] = /[ap]\.?m\.?$|uhr$/i.exec(to) ?? []
-  // Of `11-1pm`, only the end is in the afternoon.
+  // In `11-1pm`, only the end is in the afternoon.
   const start = [from + half, `${from}am`].map(timeIn).find(time => half && time && time < end)
   // `11-1am` begins in the evening.
   const evening = /^a/i.test(half) ? timeIn(`${from}pm`) : undefined
-  // With its `am`, nobody asks whether such a start is in the evening.
+  // Adding `am` avoids asking whether this start is in the evening.
   return { start: start?.replace(/^(0[1-9]|1[01]):\d\d$/, '$&am') ?? evening ?? from, end }
 }
 
-/** `Matinee` in the place of a name is a further performance of the show above. */
+/** `Matinee` in the name column is an additional performance of the show above. */
 export function withoutTimesOfDay(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'name')
   const rows = table.rows.map((row, n) =>
@@ -28,7 +28,7 @@ export function withoutTimesOfDay(table: Matched): Matched {
   return columnsOf(table, 'production').length > 0 ? table : { ...table, rows }
 }
 
-/** Times without the words that add nothing, as in `8pm sharp`. A time for certain weekdays joins the usual one. */
+/** Strips filler words from times, as in `8pm sharp`. A time for certain weekdays is combined with the usual one. */
 export function withPlainTimes(table: Matched): Matched {
   const columns = columnsOf(table, 'time')
   const plainAt = ({ cells }: SheetLine, n: number) =>
@@ -59,7 +59,7 @@ const doorsFirst = new RegExp(
 )
 const doorsLast = new RegExp(`^(${clock}),? \\(?(?:doors|einlass):? (${clock})\\)?$`, 'i')
 
-/** A time such as `7pm for 7.30pm` or `8pm (doors 7pm)` has that of the doors in it. */
+/** A time such as `7pm for 7.30pm` or `8pm (doors 7pm)` includes the doors time. */
 export function withDoorsApart(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'time')
   const times = table.rows.map(({ cells }) => {
@@ -86,7 +86,7 @@ const only = new RegExp(
   `^(?:every (${weekdays})|(${plurals})),? (?:from )?|,? \\(?(?:(${weekdays}) only|(${plurals}))\\)?$`,
   'i',
 )
-/** Without such a sign or word, `7.30pm (Sat 2.30pm)` could be instead of the evening. */
+/** Without one of these symbols or words, the time in `7.30pm (Sat 2.30pm)` could replace the evening show. */
 const besides = new RegExp(
   `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|(?:\\(|(?<=, ))(?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clocks})\\)?$`,
   'i',
@@ -98,14 +98,14 @@ const unsaid = new RegExp(`^(${clock})(?:[,;] | \\()(${weekdays}):? (${clocks})(
 
 const ofDays = new RegExp(`(${weekdays}):? (${clocks})(?:[,;] | ?/ ?|$)`, 'giy')
 
-/** `Tue-Fri 7.30pm, Sat 2pm & 7pm` as the times of each group of days. None unless that is all of the cell. */
+/** Splits `Tue-Fri 7.30pm, Sat 2pm & 7pm` into the times for each group of days. Empty unless the whole cell matches. */
 function byDays(cell: string): { days: string; times: string }[] {
   const groups = [...cell.matchAll(ofDays)]
   const isWhole = groups.map(([text]) => text).join('') === cell
   return isWhole ? groups.map(([, days = '', times = '']) => ({ days, times })) : []
 }
 
-/** `in June 2027` as `1-30 June 2027`. */
+/** Converts `in June 2027` to `1-30 June 2027`. */
 function asRun(cell: string): string {
   const [, month, year = ''] =
     /^(?:(?:in|of|during|through(?:out)?) )?(\p{L}{3,9})( \d{4})?$/iu.exec(cell) ?? []
@@ -113,7 +113,7 @@ function asRun(cell: string): string {
   return last ? `1-${last} ${month}${year}` : cell
 }
 
-/** A run such as `2-6 March (not Thu)` at `7.30pm & Sat mat 2.30pm` is a row for each time, with its weekdays. */
+/** Splits a run such as `2-6 March (not Thu)` at `7.30pm & Sat mat 2.30pm` into one row per time, with its weekdays. */
 export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [timeAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'time')]
   const rows = table.rows.flatMap(given => {
@@ -145,7 +145,7 @@ export function withWeekdaysApart(table: Matched, reading: Reading): Matched {
   return withColumn({ ...table, rows: rows.map(({ row }) => row) }, 'weekdays', (_, n) => rows[n]?.days ?? '')
 }
 
-/** A row with several times, in one cell or in columns such as `Matinee` and `Evening`, is a performance for each. */
+/** A row with several times, in one cell or in columns such as `Matinee` and `Evening`, becomes one performance per time. */
 export function withOneTimeEach(table: Matched): Matched {
   const columns = columnsOf(table, 'time')
   const textsIn = ({ cells }: SheetLine) =>
@@ -154,14 +154,14 @@ export function withOneTimeEach(table: Matched): Matched {
     )
   function spansIn(row: SheetLine) {
     const spans = [...new Set(textsIn(row))].filter(Boolean).map(spanIn)
-    // A cell that is rejected must be quoted whole.
+    // A rejected cell must be quoted in full.
     const isUnread = spans.length > 1 && spans.some(({ start }) => /\p{L}{3}/u.test(start) && !timeIn(start))
     return isUnread ? [{ start: columns.flatMap(n => row.cells[n] || []).join(', ') }] : spans
   }
   return spread(table, spansIn, columns)
 }
 
-/** Makes a row of each span that a row has in these columns. */
+/** Creates one row for each time span in these columns. */
 export function spread(
   table: Matched,
   spansIn: (row: SheetLine) => { start: string; end?: string }[],
@@ -170,7 +170,7 @@ export function spread(
   const rows = table.rows.flatMap(row => {
     const spans = spansIn(row)
     if (spans.length === 0) return { row, end: '' }
-    // The old system's number can stand for only one of them.
+    // The old system's id can identify only one of them.
     const emptied = [...columns, ...(spans.length > 1 ? columnsOf(table, 'oldId') : [])]
     return spans.map(({ start, end = '' }) => ({
       row: withCells(

@@ -2,7 +2,7 @@ import { flagIn } from '../cells'
 import { type ColumnSamples, isDay, type ColumnMapping, mostAre, plain, samplesOf } from '../column-looks'
 import type { ImportField } from '../fields'
 
-/** The cases in which a heading alone misleads. It changes `match`, as all functions of this folder do. */
+/** Handles the cases where a heading alone is misleading. Like every function in this folder, it mutates `match`. */
 export function refineCustomers(table: ColumnSamples, match: ColumnMapping): void {
   const find = (fits: (heading: string, samples: string[], n: number) => boolean) =>
     table.headings.findIndex(
@@ -35,17 +35,17 @@ export function refineCustomers(table: ColumnSamples, match: ColumnMapping): voi
       'post',
       find((heading, samples) => heading === 'post' && mostAre(samples, cell => flagIn(cell) !== undefined)),
     ],
-    // `Subscribed` may say when.
+    // `Subscribed` may hold a date.
     ['newsletterAt', find((_, samples, n) => match[n] === 'newsletter' && samples.every(isDay))],
   ]
   for (const [field, at] of better) if (at >= 0 && !match.includes(field)) match[at] = field
-  // `Email` and `Phone` may have the answers about them.
+  // `Email` and `Phone` may hold consent answers instead of contact details.
   for (const [n, field] of match.entries()) {
     const purpose = field === 'email' ? 'newsletter' : field === 'phone' && 'telephone'
     const samples = samplesOf(table, n)
     if (purpose && samples.some(cell => flagIn(cell) === 'yes') && samples.every(flagIn)) match[n] = purpose
   }
-  // A mailing list is for letters, unless it is all that a list with email addresses has.
+  // A mailing list column means consent to post, unless the file has email addresses and no other newsletter column.
   const listAt = find(heading => /^(on)?mailinglist$/.test(heading))
   const isByPost = !match.includes('email') || match.some((field, n) => field === 'newsletter' && n !== listAt)
   if (listAt >= 0 && isByPost && match.includes('address') && !match.includes('post')) match[listAt] = 'post'

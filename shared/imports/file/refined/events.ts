@@ -12,7 +12,7 @@ import { type ImportField, showings } from '../fields'
 
 import { headCountIn } from './head-count'
 
-/** Of several columns for one of these fields, the one with the best heading is read. Showings are all read. */
+/** If several columns match one of these fields, only the one with the best heading is read. All show-time columns are read. */
 const bestHeadings: [ImportField<'events'>, RegExp[]][] = [
   ['name', [/title|titel/, /^(?!name$)/]],
   ['time', [showings, /perf|show|curtain/]],
@@ -26,9 +26,9 @@ export function refineEvents(table: ColumnSamples, match: ColumnMapping): void {
     const isShowing =
       showings.test(heading) || (/^schools?$/.test(heading) && showings.test(headings[n + 1] ?? ''))
     if (isShowing && mostAre(samples, beginsWithTime)) match[n] = 'time'
-    // `Time 2` may be that of `Date 2`, which is not read.
+    // `Time 2` may belong to `Date 2`, which is not read.
     if (/^time[2-9]$/.test(heading) && headings.includes(heading.replace('time', 'date'))) match[n] = ''
-    // `Matinee` may have a time or a tick, and `Tickets` a price or a number.
+    // `Matinee` may hold a time or a tick, and `Tickets` a price or a count.
     if (match[n] === 'time' && samples.length > 0 && samples.every(cell => /\D/.test(cell) && flagIn(cell)))
       match[n] = ''
     if (
@@ -38,7 +38,7 @@ export function refineEvents(table: ColumnSamples, match: ColumnMapping): void {
     )
       match[n] = 'price'
   }
-  // A programme may count who came.
+  // A programme may include attendance figures.
   for (const n of headCountIn(table).people) match[n] = ''
   for (const [field, ranks] of bestHeadings) {
     const rivals = match.flatMap((candidate, n) =>
@@ -47,7 +47,7 @@ export function refineEvents(table: ColumnSamples, match: ColumnMapping): void {
     const best = ranks.find(rank => rivals.some(n => rank.test(headings[n] ?? '')))
     if (best === showings) continue
     const winner = rivals.find(n => best?.test(headings[n] ?? '')) ?? rivals[0]
-    // A rival that fills the winner's gaps stays, and the first filled cell counts.
+    // Keep a competing column if it fills gaps in the best one. The first non-empty cell is used.
     const fillsGaps = (n: number) => table.rows.some(({ cells }) => cells[n] && !cells[winner ?? -1])
     for (const n of rivals) if (n !== winner && !fillsGaps(n)) match[n] = ''
   }

@@ -6,12 +6,12 @@ export function refineGiftCards(table: ColumnSamples, match: ColumnMapping): voi
   const headings = table.headings.map(plain)
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)
-    // `To` may be whom it is for, `No.` may count the rows, and `Sold` may be its value.
+    // `To` may be the recipient, `No.` a row number, and `Sold` the card's value.
     if (headings[n] === 'to' && !samples.some(cell => /\d/.test(cell))) match[n] = ''
     if (/^(no|nr|number)$/.test(headings[n] ?? '') && match.lastIndexOf('code') > n) match[n] = ''
     if (field === 'issuedAt' && !match.includes('value') && mostAre(samples, isSum)) match[n] = 'value'
   }
-  // Of balances on several days, the latest counts.
+  // If there are balances for several dates, use the latest.
   const dated = table.headings.flatMap((heading, n) => {
     const cell =
       /^(?:bal(?:ance)?|guthaben|saldo)(?: as)?(?: (?:at|on|of|am))?[ (]+(.+?)\)?$/i.exec(heading)?.[1] ?? ''
@@ -23,7 +23,7 @@ export function refineGiftCards(table: ColumnSamples, match: ColumnMapping): voi
     match[latest.n] = 'balance'
     for (const { n } of earlier) match[n] = ''
   }
-  // The counter scans a card, so its barcode counts before its number.
+  // Cards are scanned at the counter, so prefer the barcode to the card number.
   const barcodeAt = headings.findIndex(
     (heading, n) =>
       headingsOf.tickets.barcode.test(heading) &&
@@ -33,7 +33,7 @@ export function refineGiftCards(table: ColumnSamples, match: ColumnMapping): voi
     match[match.indexOf('code')] = ''
     match[barcodeAt] = 'code'
   }
-  // The day of issue is read only where a card's end counts from it, or has no year.
+  // The issue date is only read if the expiry is relative to it or has no year.
   const hasPeriods = match.includes('until')
     ? match.some(
         (field, n) =>

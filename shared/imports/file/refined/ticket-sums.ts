@@ -4,7 +4,7 @@ import { headingsOf, paymentParts, sumHeadings } from '../fields'
 
 const isDiscount = (cell: string) => isSum(inFigures(cell).replace(/%?( off)?$/i, ''))
 
-/** Without another sum, `Due` before the column of payments is the price, and not what is left of it. */
+/** If there is no other amount, a `Due` column before the payments column is the price, not the outstanding balance. */
 export function refineDue(table: ColumnSamples, match: ColumnMapping): void {
   const at = table.headings.findIndex(heading => /^(amount|total)?(due|topay)$/.test(plain(heading)))
   const paidAt = match.findIndex(field => field === 'isPaid' || field === 'paidSum')
@@ -14,7 +14,7 @@ export function refineDue(table: ColumnSamples, match: ColumnMapping): void {
     match[at] = 'total'
 }
 
-/** Beside a gross sum and a discount, the net sum is what the guest has paid, unless it is net of tax or a commission. */
+/** Given a gross amount and a discount, the net amount is what the customer paid, unless it is net of tax or commission. */
 export function refineDiscounted(table: ColumnSamples, match: ColumnMapping): void {
   const headings = table.headings.map(plain)
   const sumAt = match.indexOf('total')
@@ -31,7 +31,10 @@ export function refineDiscounted(table: ColumnSamples, match: ColumnMapping): vo
   else [match[sumAt], match[netAt]] = ['', 'total']
 }
 
-/** Beside a commission, a sum may be what the agency pays on. It is not, if a row with a commission has its whole price there. */
+/**
+ * If there is a commission column, an amount may be what the agency passes on. That is ruled out if a row with commission
+ * shows the full price as its amount.
+ */
 export function isNetOfCommission({ headings, rows }: ColumnSamples, match: ColumnMapping, sumAt: number): boolean {
   const [priceAt, commissionAt] = [
     match.indexOf('price'),
@@ -44,7 +47,7 @@ export function isNetOfCommission({ headings, rows }: ColumnSamples, match: Colu
   })
 }
 
-/** A discount is read only beside a price that may be the one before it. */
+/** A discount is only read if the price column may be the price before discount. */
 export function matchDiscount(table: ColumnSamples, match: ColumnMapping): void {
   if (!/^(?!.*paid)./.test(plain(table.headings[match.indexOf('price')] ?? ''))) return
   for (const [n, heading] of table.headings.entries())
@@ -54,7 +57,7 @@ export function matchDiscount(table: ColumnSamples, match: ColumnMapping): void 
 
 const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/
 
-/** Beside a ticket's face value, a lower price that the guest has paid is the one that counts. A higher one has fees in it. */
+/** Prefers the price paid to the face value if it is lower. A higher price paid includes fees. */
 export function preferPricePaid(table: ColumnSamples, match: ColumnMapping): void {
   const isPaid = (n: number) => paidPrice.test(wordsIn(table.headings[n] ?? ''))
   const at = match.findIndex((field, n) => field === 'price' && !isPaid(n))
@@ -73,7 +76,7 @@ export function preferPricePaid(table: ColumnSamples, match: ColumnMapping): voi
   for (const [n, field] of match.entries()) if (field === 'discount') match[n] = ''
 }
 
-/** Beside a column for all that was paid, those for its parts are not read. */
+/** If one column holds the total paid, the columns for part payments are ignored. */
 export function preferWholePayment({ headings }: ColumnSamples, match: ColumnMapping): void {
   const parts = match.flatMap((field, n) =>
     field === 'paidSum' && paymentParts.test(wordsIn(headings[n] ?? '')) ? n : [],
@@ -82,7 +85,10 @@ export function preferWholePayment({ headings }: ColumnSamples, match: ColumnMap
     for (const n of parts) match[n] = ''
 }
 
-/** Of several sums, that of the tickets counts. Beside a discount, a tax or a fee it is the total, because a subtotal lacks those. */
+/**
+ * Among several amounts, prefers the ticket amount. If there is a discount, tax or fee, prefers the total, because a
+ * subtotal excludes them.
+ */
 export function preferTotal({ headings }: ColumnSamples, match: ColumnMapping): void {
   const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
   const isAdjusted =

@@ -19,21 +19,21 @@ import { isPlainWay, stateIn } from '../tickets/state'
 import { headCountIn } from './head-count'
 import { isNetOfCommission, preferTotal, refineDiscounted, refineDue } from './ticket-sums'
 
-/** Unlike `free`, which is a sum. */
+/** `free` is treated as an amount, not a word. */
 const isWord = (cell: string) => !/\d/.test(cell) && minorIn(cell, 'EUR') === undefined
 
-/** `Type` may be a price or a kind of transaction, and states stand under many headings. */
+/** `Type` may be a price type or a transaction type, and statuses appear under many headings. */
 const isOfStates = (field: string, samples: readonly string[]) =>
   (field === 'priceName' || field === '') &&
   samples.some(cell => /^(sale|sold|paid|verkauf)$/i.test(cell)) &&
   samples.filter(stateIn).length > 0.6 * samples.length
 
-/** `Method` may say how the guest has paid, or how she gets her tickets. */
+/** `Method` may be the payment method or the delivery method. */
 const isOfWays = (heading: string, samples: readonly string[]) =>
   /^(method|how(paid)?|tender(type)?|mop|via)$/.test(heading) &&
   samples.some(cell => isPlainWay(cell) && !/^(online|web)$/i.test(cell))
 
-/** A column of sums for something that is no ticket, such as `Delivery` or `Programmes`. */
+/** A column of amounts for something other than tickets, such as `Delivery` or `Programmes`. */
 const isOfExtras = (heading: string, samples: readonly string[]) =>
   /^(delivery|shipping|versand|(interval )?drinks|programmes?|ice creams?|merch\w*|raffle|extras|parking)$/.test(
     wordsIn(heading),
@@ -48,7 +48,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)
     const isSecond = !isPurchasers(n) && match.some((candidate, at) => candidate === field && isPurchasers(at))
-    // pretix has the performance's name under `Date`, and a part of the address under `State`.
+    // pretix puts the performance name under `Date`, and part of the address under `State`.
     if (
       field === 'start' &&
       samples.length > 0 &&
@@ -61,7 +61,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
           : 'event'
     else if (field === 'event' && samples.length > 0 && samples.every(isSalutation)) match[n] = ''
     else if (headings[n] === 'stuck' && areCounts(samples)) match[n] = 'quantity'
-    // Beside the sum of its own row, a price is that before a discount.
+    // If there is a line total, the price column holds the price before discount.
     else if (field === 'price' && headings.some(heading => /^(line|row)total/.test(heading))) match[n] = ''
     else if (
       field === 'price' &&
@@ -89,7 +89,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
       match[n] = ''
     else if (headings[n] === 'state' && headings.includes('status')) match[n] = ''
     else if (!field && /^access(ibility|needs|requirements)?$/.test(headings[n] ?? '')) match[n] = 'notes'
-    // `No.` may count the rows, or the tickets of each.
+    // `No.` may be a row number or a ticket count.
     else if (
       headings[n] === 'no' &&
       !match.includes('quantity') &&
@@ -108,7 +108,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
   refineCounts(table, match)
   refineDue(table, match)
   preferTotal(table, match)
-  // Beside the date of the performance, a plain `Date` and its `Time` are those of the sale.
+  // If the performance date has its own column, a plain `Date` and its `Time` refer to the sale.
   const saleAt = headings.findIndex(
     (heading, n) => match[n] === 'start' && /^(date(time)?|datum)$/.test(heading),
   )
@@ -123,7 +123,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
     )
     if (match[saleAt + 1] === 'time' && hasOwnTime) match[saleAt + 1] = ''
   }
-  // Without its date, a ticket could land on the wrong performance, so the content may tell it.
+  // Without a date, a ticket could end up on the wrong performance, so also detect the column by its content.
   for (const [field, fits] of [
     ['start', isDay],
     ['time', isClock],
@@ -143,7 +143,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
       match[at] = 'total'
   }
   if (!match.includes('price')) refineDiscounted(table, match)
-  // An agency gives each guest a voucher. One that pays stands in only some rows.
+  // Agencies give every customer a voucher. Vouchers used as payment appear in only some rows.
   const voucherAt = headings.findIndex(
     (heading, n) =>
       /^voucher(no|number|ref)?$/.test(heading) &&
@@ -163,7 +163,7 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
 const countsWithinOrders = (cells: readonly string[]) =>
   cells.every(cell => /^\d\d?$/.test(cell)) && cells.filter(cell => cell === '1').length > 1
 
-/** The number of a row's tickets may stand under `Total`, or under `Seats` if each sum is so many times one price. */
+/** The ticket count may be under `Total`, or under `Seats` if every amount equals that count times the same price. */
 function refineCounts(table: ColumnSamples, match: ColumnMapping): void {
   if (match.includes('quantity')) return
   const { totalAt } = headCountIn(table)

@@ -1,6 +1,6 @@
 import { type ColumnSamples, type ColumnMapping, mostAre, samplesOf } from '../column-looks'
 
-/** Beside a column with the discount's figures, `Offer` is its name. */
+/** If another column holds the discount value, `Offer` is the discount's name. */
 export function refineVouchers(table: ColumnSamples, match: ColumnMapping): void {
   const columns = match.flatMap((field, n) => (field === 'discount' ? n : []))
   const figuresAt = columns.find(n =>

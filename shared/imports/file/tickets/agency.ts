@@ -17,7 +17,7 @@ export function agencyOf(reading: Reading, { agencies }: Meant): AgencySaleEntry
   return name === undefined ? undefined : { name, isFinal: !isOpen && reading.ask('final', '') === 'yes' }
 }
 
-/** Takes the word "final" off the rows for which it does not hold. A list is not in while one of its guests has no ticket. */
+/** Clears the "final" flag on rows where it does not apply. A list is not final while any customer on it has no ticket. */
 export function settleFinal(entries: readonly AgencySaleEntry[], reading: Reading, hasRejected: boolean): void {
   const { performances, nowMs } = reading.venue
   const listed = new Set(entries.flatMap(entry => (entry.agency?.isFinal ? [entry.performance] : [])))

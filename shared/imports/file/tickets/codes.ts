@@ -5,7 +5,7 @@ import { ticketsInRow } from '../../entries'
 const noCode =
   /^(0*|none|no ?barcode|(not|to be) (yet )?(printed|issued)|unprinted|pending|tb[ac]|keine?r?)$/i
 
-/** A spreadsheet makes `61,234,501` of one number. `101,102,103` are three. */
+/** `61,234,501` is one number formatted by a spreadsheet, but `101,102,103` is three codes. */
 const isGrouped = (cell: string) => /^\d{1,3}(,\d{3})+$/.test(cell) && !/^(\d)\d\d(,\1\d\d)+$/.test(cell)
 
 export const codesIn = (cell: string): string[] =>
@@ -16,7 +16,7 @@ export const codesIn = (cell: string): string[] =>
 
 const longCode = 6
 
-/** `HB0011-HB0013` or `790011-13` as its three codes. */
+/** Expands `HB0011-HB0013` or `790011-13` into three codes. */
 function rangeIn(cell: string, tickets: number): string[] {
   const [, start = '', from = '', last = ''] = /^(\D*)(\d+) ?(?:[-–]|to) ?\1(\d+)$/.exec(cell) ?? []
   const to = from.slice(0, Math.max(0, from.length - last.length)) + last
@@ -27,7 +27,10 @@ function rangeIn(cell: string, tickets: number): string[] {
   )
 }
 
-/** A space, a slash or a hyphen may be part of a barcode, so it parts only as many as there are tickets: long ones, or neighbours. */
+/**
+ * A barcode may contain a space, slash or hyphen, so split only if that gives one code per ticket and the codes are long
+ * or close in sequence.
+ */
 export function codesFor(cell: string, tickets: number): string[] {
   if (noCode.test(cell) || tickets < 2) return codesIn(cell)
   const areAlike = (parts: string[]) => parts.every(part => part.length === parts[0]?.length)

@@ -29,7 +29,7 @@ export const ticketReader: RowReader<'tickets', TicketSaleEntry> = {
     ]
     const read = saleReader(reading, rows, { sumOf, performanceOf, orderOf })
 
-    /** The performance of a row that cannot come in, as the proof names it. */
+    /** The performance name that the import check shows for a rejected row. */
     function nameOf(row: TicketFileRow): string {
       try {
         const meant = performanceOf(row)
@@ -71,7 +71,7 @@ export const ticketReader: RowReader<'tickets', TicketSaleEntry> = {
                   sumOf(row, { tickets: row.tickets() || seatsSaid(row).length || 1, isPaid: false }).minor,
               )
         } finally {
-          // The proof counts a row whose state cannot be read, too.
+          // The import check also counts rows with an unreadable status.
           sale.tickets = row.tickets() ?? (seatCount(row) || 1)
           Object.assign(sale, sumOf(row, { tickets: sale.tickets, isPaid: state === 'paid' }))
         }
@@ -88,12 +88,13 @@ export const ticketReader: RowReader<'tickets', TicketSaleEntry> = {
         if (!(error instanceof Rejection)) throw error
         const [ofRow, ofEach] = [row.text('total') ?? row.text('paidSum'), row.text('price')]
         sale.minor ||= (minorIn(ofRow ?? ofEach ?? '', sale.currency) ?? 0) * (ofRow ? 1 : sale.tickets)
-        // The old system has taken that money off its total.
+        // The old system deducted this amount from its total.
         if (error.reason === 'which-tickets' || error.reason === 'order-discount')
           throw Object.assign(error, {
             sale: { ...sale, performance: nameOf(row), tickets: 0, minor: -sale.minor },
           })
-        // What takes no seat need not be understood, unless it may end a ticket that an earlier file has brought.
+        // A cancelled row occupies no seat, so errors in it are ignored unless it may cancel a ticket from an earlier
+        // import.
         if (state === 'cancelled' && reading.venue.hasOldTickets && error.reason !== 'no-performance')
           throw error
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)
@@ -114,7 +115,10 @@ export const ticketReader: RowReader<'tickets', TicketSaleEntry> = {
     }
   },
 
-  /** An order's rows stand together. Orders with a cancelled row come first, because a later one may have its seat. Those that take any free seat come last. */
+  /**
+   * Keeps each order's rows together. Orders with a cancelled row come first, because a later order may reuse the seat.
+   * Orders that accept any available seat come last.
+   */
   finish(rows, reading, rejected) {
     settleFinal(
       rows.map(row => row.entry),

@@ -18,7 +18,7 @@ export function performanceOf({ performance }: Pick<NamedSaleEntry, 'performance
   return known.get(performance) ?? { name: performance, start: new Date(0).toISOString(), areas: [] }
 }
 
-/** The area, row and seat of one of an entry's tickets, as far as it has them. */
+/** The area, row and seat of one of an entry's tickets, where known. */
 export function placeOf(entry: NamedSaleEntry, ticket: number, venue: VenueTerms): (string | undefined)[] {
   const { areaId, slot } = entry.tickets[ticket] ?? {}
   const area = performanceOf(entry, venue).areas.find(area => area.areaId === areaId)

@@ -10,13 +10,16 @@ const notedSum =
 const ofPaid = /\b(dep(osit)?|paid|pd|received|taken|anzahlung|angezahlt)\b/i
 const ofOwed = /\b(owe[sd]|owing|to pay|outstanding|bal(ance)?|due(?! to)|short|offen|rest)\b/i
 
-/** Whether a note says that a sum is still to pay. */
+/** Whether a note mentions an outstanding amount. */
 export const notesDebt = (note: string): boolean =>
   notedSum.test(note) && ofOwed.test(note) && !/\b(paid|settled|refund\w*|bezahlt)\b/i.test(note)
 
-/** Gives what was paid of an unpaid row by its note, if the manager agrees. An order's rows may repeat their note. */
+/**
+ * Reads the amount paid towards an unpaid row from its note, if the manager agrees. The rows of an order may repeat the
+ * same note.
+ */
 export function notedDeposits(reading: Reading) {
-  /** For each order's note, what is owed of its rows that are still to come. */
+  /** For each order's note, the amount owed that is still to be spread over its remaining rows. */
   const owed = new Map<string, number | undefined>()
   return (
     row: Row<'tickets'>,

@@ -12,11 +12,11 @@ import { isCalledPartPaid, isPartRefunded, wasScanned } from './state'
 
 type TicketNoticeRow = Row<'tickets'>
 
-/** The name of a price that may admit more than one guest. */
+/** Price names that may admit more than one person. */
 export const forSeveral =
   /\b(famil\w+|admits? (\d+|two|three|four)|couple|pair|double|duo|table|(group|party|box|booth|ticket) (of|for) \w+|\d for \d|\d+ (people|persons|adults|pers)|(gruppen|partner|paar)\w*)\b|\+ ?\d|[x×] ?[2-9]\b|\+ ?(carer|companion)/i
 
-/** How the trial names a row. */
+/** The row's label in the import preview. */
 export const nameIn = (row: TicketNoticeRow) =>
   [row.text('order'), row.text('name') ?? row.text('lastName')].filter(Boolean).join(' ')
 
@@ -24,12 +24,12 @@ interface Valid {
   row: TicketNoticeRow
   entry: ImportEntry<'tickets'>
   meant: Meant
-  /** Its performance and its seats. */
+  /** The row's performance and seats. */
   shown: string
   hasSeats: boolean
 }
 
-/** Tells the manager what she should know of a row that comes in. None of this changes the row. */
+/** Records notices for the manager about a row that will be imported. Does not change the row. */
 export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasSeats }: Valid): void {
   const { order, agency, state, currency, tickets } = entry
   const name = nameIn(row)
@@ -73,7 +73,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   else if (!order.at && !agency) reading.ask('undated', '')
 }
 
-/** Names a row of one ticket whose sum is above its price and its fees, unless that may be the sum of further rows of its order. */
+/** Reports a single-ticket row whose total exceeds its price plus fees, unless the total may cover other rows of the order. */
 export function higherTotals(reading: Reading, rows: readonly TicketNoticeRow[]) {
   const orderOf = (row: TicketNoticeRow) => row.text('order') ?? nameIn(row)
   const counts = new Map<string, number>()

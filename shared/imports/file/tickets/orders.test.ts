@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { read } from '../../../testing/ticket-sheets'
 
-it('keeps the other guests of an order in its note, and joins no sales by a word that is no number', () => {
+it('keeps an order’s other attendees in its note, and does not group sales by a placeholder order number', () => {
   const rows = ['K1,F1,Ann Lee', 'K1,F2,Bo Ray', 'BOX,F3,Cy Dee', 'BOX,F4,Di Fox']
   const { entries } = read(['Salt Road', 'Order,Seat,Name', ...rows])
   expect(entries.map(({ order }) => [order.buyer?.name, order.notes])).toEqual([
@@ -12,32 +12,32 @@ it('keeps the other guests of an order in its note, and joins no sales by a word
   ])
 })
 
-it('reads a barcode as a scanner gives it, and no word as one', () => {
+it('reads a barcode as a scanner would, and ignores placeholders', () => {
   const rows = ['K1,F1,not printed', 'K2,F2,0', 'K3,F3,*900003*', 'K4,F4,900004.0']
   const { entries } = read(['Salt Road', 'Order,Seat,Barcode', ...rows])
   expect(entries.map(entry => entry.tickets[0]?.code)).toEqual([undefined, undefined, '900003', '900004'])
 })
 
-it('puts no ticket for a matinee on that day’s evening', () => {
+it('does not assign a matinee ticket to that day’s evening performance', () => {
   const rows = ['Eve', 'Mat'].map((time, n) => `K${n},Salt Road,27/03/2027,${time},F1`)
   expect(read(['Order,Event,Date,Time,Seat', ...rows]).reasons).toEqual(['3 no-performance'])
 })
 
-it('joins no rows without a name, and keeps their telephone numbers', () => {
+it('does not group rows without a name, and keeps their telephone numbers', () => {
   const rows = ['F1-2,,07700 900401', 'F3,,07700 900402', 'F4,,', 'F5,Ann Lee,']
   const { entries } = read(['Salt Road', 'Seats,Name,Phone,Total', ...rows.map(row => `${row},20`)])
   expect(new Set(entries.map(entry => entry.order.key)).size).toBe(4)
   expect(entries.map(entry => entry.order.notes)).toEqual(['07700 900401', '07700 900402', undefined, undefined])
 })
 
-it('gives the note of an unpaid row to its reservation only, and notes a refunded sum', () => {
+it('attaches an unpaid row’s note only to its reservation, and notes a refunded amount', () => {
   const rows = ['F1,Vic Webb,Y,20,5,', 'F2,Vic Webb,N,20,,still owes for this one']
   const { entries, asked } = read(['Salt Road', 'Seats,Name,Paid,Total,Refunded,Notes', ...rows])
   expect(entries.map(entry => entry.order.notes)).toEqual(['Refunded: 5', 'still owes for this one'])
   expect(asked).toHaveProperty('refunded-sum')
 })
 
-it('keeps a buyer’s organisation and second number in her notes, and the order’s note apart', () => {
+it('keeps a buyer’s organisation and second number in the customer notes, separate from the order note', () => {
   const { entries } = read([
     'Salt Road',
     'Seats,School,Name,Phone,Mobile,Notes,Total',
@@ -50,16 +50,16 @@ it('keeps a buyer’s organisation and second number in her notes, and the order
   ])
 })
 
-it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])('gives each ticket its barcode of %s', cell => {
+it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])('gives each ticket its own barcode from %s', cell => {
   const { entries } = read(['Salt Road', 'Order,Seats,Barcode', `K1,F1-3,${cell}`])
   expect(entries[0]?.tickets.map(ticket => ticket.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
 })
 
-it.each(['Stalls A1-F12', 'Stalls F9 (was F12)'])('takes no last seat for all of “%s”', cell => {
+it.each(['Stalls A1-F12', 'Stalls F9 (was F12)'])('does not reduce “%s” to its last seat', cell => {
   expect(read(['Order,Event,Seats,Total', `K1,Salt Road,${cell},540`]).reasons).toEqual(['2 no-seat'])
 })
 
-it('names a discount on a whole order, and a family’s ticket without seats', () => {
+it('reports a discount on a whole order, and a family ticket without seats', () => {
   const { reasons, asked } = read([
     'Order,Event,Item,Price',
     'K1,Loud Night,Family of 4,24',
@@ -68,7 +68,7 @@ it('names a discount on a whole order, and a family’s ticket without seats', (
   expect([reasons, asked]).toMatchObject([['3 order-discount'], { 'for-several': 'one' }])
 })
 
-it('reads a booking sheet whose column No. counts tickets', () => {
+it('reads a booking sheet whose “No.” column is the ticket count', () => {
   const { entries, reasons } = read([
     'Name,Show,Seats,No.,Amount',
     'Ann Lee,Salt Road,F1-2,2,36',
@@ -77,7 +77,7 @@ it('reads a booking sheet whose column No. counts tickets', () => {
   expect([entries.length, reasons]).toEqual([1, ['3 seat-count']])
 })
 
-it('puts an agency’s standing tickets where its quota is, and asks about its final list once it is chosen', () => {
+it('puts an agency’s standing tickets in its allocation, and asks whether the list is final once the agency is chosen', () => {
   const lines = ['Order,Barcode,Event,Price', 'A1,770001,Late Club,12']
   expect(read(lines).seats).toEqual(['Floor'])
   expect(read(lines, { seller: 'agency:Ticketline' })).toMatchObject({
@@ -87,7 +87,7 @@ it('puts an agency’s standing tickets where its quota is, and asks about its f
   expect(read(['Order,Event,Seat', 'A1,Gala,F1']).asked).not.toHaveProperty('final')
 })
 
-it('shows a name that says more than the performance’s, and takes no dinner for it', () => {
+it('asks about a name with extra words, and does not mistake a dinner for the performance', () => {
   const lines = [
     'Order,Event,Date,Seat',
     'K1,The Salt Road (relaxed),27.03.2027,F1',
@@ -100,13 +100,13 @@ it('shows a name that says more than the performance’s, and takes no dinner fo
   ])
 })
 
-it('counts a party in words, and guesses none from a name or a state', () => {
+it('counts a party described in words, but does not guess a count from a name or status', () => {
   const rows = ['Al Bo,Loud Night,2 adults 1 child', 'Cy Do +2,Loud Night,', 'Ed Fa,Loud Night,2 cancelled']
   const { seats, reasons } = read(['Name,Event,Tickets', ...rows])
   expect([seats.length, reasons]).toEqual([3, ['3 how-many', '4 number']])
 })
 
-it('takes a voucher in each row for the order’s number', () => {
+it('uses the voucher as the order number if every row has one', () => {
   const { entries } = read([
     'Voucher,Name,Event,Tickets,Gross',
     'A-2,Bo Two,Loud Night,2,36',
@@ -115,7 +115,7 @@ it('takes a voucher in each row for the order’s number', () => {
   expect(entries.map(entry => entry.order.number)).toEqual(['A-2', 'A-4'])
 })
 
-it('asks for each kind of hall where rows without a seat go', () => {
+it('asks separately for each kind of hall where to put rows without a seat', () => {
   const { asked } = read(['Order,Event,Type', 'K1,Late Club,Adult', 'K2,Salt Road,Adult'])
   expect(asked).toMatchObject({ 'no-seat:adult': 'floor', 'no-seat:adult-the-salt-road': 'free' })
 })
@@ -128,7 +128,7 @@ it.each(['88004 88005', '88004-88005', '88004/88005'])('reads %s as the barcodes
   ])
 })
 
-it('makes no customer of a word for nobody, and names a sale in the future', () => {
+it('does not create a customer from a placeholder name, and reports a sale dated in the future', () => {
   const { entries, asked } = read([
     'Order,Event,Seat,Name,Order date',
     'K1,Gala,F 1 - F 2,Walk-up sale,2099-01-01',
@@ -150,7 +150,7 @@ it.each([
   expect(read(['Order,Event,Ticket type,Qty', `K1,Loud Night,${name},1`]).asked['for-several']).toBe(answer)
 })
 
-it('keeps words in the place of a barcode as a note, and takes “Not checked in” for no scan', () => {
+it('keeps text in the barcode column as a note, and treats “Not checked in” as not scanned', () => {
   const rows = ['K1,Gala,F1,880041,', 'K2,Gala,F2,880042,Not checked in', 'K3,Gala,F3,e-ticket,']
   const { entries, asked } = read(['Order,Event,Seat,Barcode,Checked in', ...rows])
   expect([entries[2]?.tickets[0]?.code, entries[2]?.order.notes, asked.scanned]).toEqual([
@@ -160,7 +160,7 @@ it('keeps words in the place of a barcode as a note, and takes “Not checked in
   ])
 })
 
-it('asks about a performance whose name has another year', () => {
+it('asks about a performance whose name includes a different year', () => {
   expect(read(['Order,Event,Seat', 'K1,Gala 2019,F1']).asked).toHaveProperty(['performance:gala-2019'])
 })
 
@@ -168,7 +168,7 @@ it('keeps tickets without seat numbers in their section', () => {
   expect(read(['Order,Event,Section,Qty', 'K1,Gala,Circle,2']).seats).toEqual(['Circle', 'Circle'])
 })
 
-it('gives a row with a barcode and no order that of the row above, although it repeats the performance', () => {
+it('adds a row with a barcode but no order to the order above, even if it repeats the performance', () => {
   const { entries } = read([
     'Order,Barcode,Event,Seat,Status',
     'K1,550013,Gala,F1,Unpaid',
@@ -177,7 +177,7 @@ it('gives a row with a barcode and no order that of the row above, although it r
   expect(entries.map(entry => `${entry.order.number} ${entry.state}`)).toEqual(['K1 unpaid', 'K1 unpaid'])
 })
 
-it('notes an article on its order, although its name stands in the place of the show', () => {
+it('adds merchandise to the order note, even if its name is in the show column', () => {
   const { entries, reasons } = read([
     'Ref,Show,Ticket code,Price',
     'K1,Loud Night,880041,20',
@@ -186,7 +186,7 @@ it('notes an article on its order, although its name stands in the place of the 
   expect([entries.map(entry => entry.order.notes), reasons]).toEqual([['Souvenir programme 5.00'], []])
 })
 
-it('marks only as many of a party as the old system has scanned', () => {
+it('marks only as many of a party’s tickets as the old system scanned', () => {
   const scannedOn = (day: string) =>
     read(['Order,Event,Seats,Scanned', 'K1,Gala,F1-3,2 of 3'], {}, day).entries[0]?.tickets.map(
       ticket => ticket.wasScanned,
@@ -197,7 +197,7 @@ it('marks only as many of a party as the old system has scanned', () => {
   expect(scannedOn('2027-04-20T17:00Z')).toEqual([undefined, undefined, undefined])
 })
 
-it('makes no ticket of an article in a list of items, and finds each ticket’s area', () => {
+it('does not turn merchandise in an item list into tickets, and finds each ticket’s area', () => {
   const rows = [
     'K1,Late Club,"1 x Floor, 1 x Floor bench, 1 x Programme",40',
     'K1,Late Club,1 x Donation,5',
@@ -220,12 +220,12 @@ it.each([
   ['Tickets', '1 Adult 1 Over 65', ['Adult', 'Over 65']],
   ['Tickets', '1 Under 5s', ['Under 5s']],
   ['Adults,Over 60s', '1,1', ['Adults', 'Over 60s']],
-])('takes no age under %s for a number of tickets: %s', (headings, cells, names) => {
+])('does not mistake an age under %s for a ticket count: %s', (headings, cells, names) => {
   const [entry] = read([`Order,Event,${headings}`, `K1,Loud Night,${cells}`]).entries
   expect(entry?.tickets.map(ticket => ticket.priceName)).toEqual(names)
 })
 
-it('makes no ticket of an article in a standing section, and no gift card of a ticket’s code and balance', () => {
+it('does not mistake merchandise in a standing section for a ticket, or a ticket’s code and balance for a gift card', () => {
   const rows = [
     'K1,Loud Night,20/05/2027,Floor,Adult incl. programme,16,0,880041',
     'K1,Loud Night,20/05/2027,Floor,Cloakroom,2,0,880042',

@@ -17,7 +17,7 @@ const nobody =
 
 export const isNobody = (name: string): boolean => nobody.test(joined(name))
 
-/** Such a word stands where a sale has no number. */
+/** Placeholders used when a sale has no order number. */
 const noNumber = /^(0+|none|tb[ac]|box|phone|comp)$/
 
 function numberOf(row: Row<'tickets'>): string | undefined {
@@ -27,7 +27,7 @@ function numberOf(row: Row<'tickets'>): string | undefined {
 
 const seatsOf = (row: Row<'tickets'>) => [...row.all('area'), ...row.all('row'), ...row.all('seat')].join(' ')
 
-/** The unpaid rows of an order become an order of their own, with their own notes. */
+/** An order's unpaid rows become a separate order with its own notes. */
 const ofUnpaid = new WeakMap<SaleToGroup['order'], Pick<SaleToGroup['order'], 'notes'>>()
 
 export function addNote(order: SaleToGroup['order'], note: string, isUnpaid: boolean): void {
@@ -43,7 +43,7 @@ export const finishedOrder = ({ order, state }: SaleToGroup): SaleToGroup['order
 export const isSoldAhead = (row: Row<'tickets'>, { venue }: Reading): boolean =>
   Date.parse(row.soldAt() ?? '') >= venue.nowMs + halfDayMs
 
-/** When a row was sold, if that was on another day than its order's first row. */
+/** When a row was sold, if that was on a different day from the order's first row. */
 export function otherDayOf(row: Row<'tickets'>, order: SaleToGroup['order'], reading: Reading): string | undefined {
   const { venue } = reading
   const at = isSoldAhead(row, reading) ? undefined : row.soldAt()
@@ -51,13 +51,16 @@ export function otherDayOf(row: Row<'tickets'>, order: SaleToGroup['order'], rea
   return at && at !== order.at && (!order.at || dayOf(at) !== dayOf(order.at)) ? at : undefined
 }
 
-/** Gives the rows of one order the same object. Without a number, an order is what one buyer has of one performance or package. */
+/**
+ * Returns the same object for all rows of an order. Rows without an order number are grouped by buyer and by performance
+ * or package.
+ */
 export function orderFinder(reading: Reading) {
   const orders = new Map<string, SaleToGroup['order']>()
   /** The telephone numbers of the people who share a name and a performance. */
   const phones = new Map<string, Set<string>>()
   const cards = new Map<string, string>()
-  /** Whose orders lack a row, by `ownerOf`. Undefined stands for all without a number. */
+  /** The owners (see `ownerOf`) of orders with a rejected row. Undefined represents all orders without a number. */
   const lacking = new Set<string | undefined>()
   const ownerOf = (number: string | undefined, name: string | undefined) =>
     number ? `#${number}` : name ? personKey(name) : undefined
@@ -94,7 +97,7 @@ export function orderFinder(reading: Reading) {
     }
     const lastingKey = key
     const phone = !number && !named?.email && !named?.oldId && named?.phone && nationalNumber(named.phone)
-    // A row without a telephone number goes on with the last one of that name.
+    // A row without a telephone number belongs to the most recent person with that name.
     if (phone) phones.set(lastingKey, phones.get(lastingKey)?.add(phone) ?? new Set([phone]))
     const nth = phone
       ? [...(phones.get(lastingKey) ?? [])].indexOf(phone)
@@ -107,7 +110,7 @@ export function orderFinder(reading: Reading) {
       at: isSoldAhead(row, reading) ? undefined : at,
     }
     order.buyer ??= buyerIn()
-    // The counter finds an order by its note, so that has the names of its other guests.
+    // The counter can search order notes, so add the other attendees' names there.
     const guest = isNamed && nameIn(row.as<'customers'>())
     for (const note of [
       ...(guest && order.buyer && personKey(guest) !== personKey(order.buyer.name) ? [guest] : []),
@@ -132,7 +135,7 @@ export function orderFinder(reading: Reading) {
 
   return {
     row: ofRow,
-    /** A row of this order cannot come in, so the file does not have the order whole. */
+    /** Marks the order as incomplete because one of its rows was rejected. */
     lacksRow(row: Row<'tickets'>) {
       const number = numberOf(row)
       const owner = ownerOf(number, nameIn(row.as<'customers'>()))

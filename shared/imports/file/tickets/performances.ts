@@ -7,7 +7,10 @@ import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
-/** The performance that rows of a file are for. `is` is absent until the first of them has shown which plan a new one needs. */
+/**
+ * The performance that rows in a file refer to. For a new performance, `is` stays unset until the first row shows which
+ * plan it needs.
+ */
 export interface Meant {
   is?: ImportEntry<'tickets'>['performance']
   name: string
@@ -15,7 +18,7 @@ export interface Meant {
   areas: readonly VenueArea[]
   currency?: string
   status?: string | undefined
-  /** The performance was postponed from then, and the row does not name its new start. */
+  /** The original start of a postponed performance, if the row does not give the new one. */
   soldFor?: string | undefined
   prices?: readonly number[] | undefined
   agencies: readonly string[]
@@ -24,11 +27,11 @@ export interface Meant {
 export const dated = ({ name, start }: Pick<Meant, 'name' | 'start'>, timeZone: string): string =>
   `${name}, ${localAt(Date.parse(start), timeZone).replace('T', ' ')}`
 
-/** What a row says of its performance, for a message. */
+/** The row's description of its performance, for use in messages. */
 export const performanceSaid = (row: Row<'tickets'>): string =>
   [row.text('event') ?? row.text('eventId'), row.text('start'), row.text('time')].filter(Boolean).join(', ')
 
-/** `The Glass Orchard` is `Glass Orchard`, and `glass-orchard`. */
+/** `The Glass Orchard` matches both `Glass Orchard` and `glass-orchard`. */
 export function areAlike(one: string, other: string): boolean {
   const [a = '', b = ''] = [one, other].map(name =>
     ` ${folded(name)} `.replace(/ (and|und) /g, ' ').replace(/(?<=\w) the $/, ' '),
@@ -41,7 +44,7 @@ const ofOccasion =
 const ofOtherThing =
   /\b(cancel|postpon|wait|park|dinner|supper|meal|talk|tour|workshop|reception|party|programme|abgesagt|warte)/
 
-/** `Gala dinner` has the name of `Gala` in it, and may be something else. */
+/** `Gala dinner` contains `Gala` but may be a different event. */
 const saysMore = (said: string, { name, start }: VenuePerformance): boolean =>
   folded(said)
     .split(' ')
@@ -53,22 +56,22 @@ const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
 
 const [ofDaytime, ofEvening] = [/^(mat|afternoon|morning|nachm|vorm)/i, /^(eve|night|abend)/i]
 
-/** Whether a start fits a word such as `Mat` or `Evening`. Any other text fits all. */
+/** Whether a start time matches a word such as `Mat` or `Evening`. Any other text matches every time. */
 const fitsWord = (text = '', localStart: string) =>
   !(localStart.slice(11) < '17:00' ? ofEvening : ofDaytime).test(text)
 
 const offeredAtMost = 200
 
 /**
- * Finds each row's performance, and asks where that is not certain. The returned function gives undefined for one that is left
- * out, and throws a `Rejection` for one that nobody knows.
+ * Finds each row's performance, and asks when in doubt. The returned function returns undefined for a skipped performance
+ * and throws a `Rejection` for an unknown one.
  */
 export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Meant | undefined {
   const { performances, timeZone, nowMs } = reading.venue
   const dayOf = (at: string) => localAt(Date.parse(at), timeZone).slice(0, 10)
   const known = new Map<string, () => Meant | undefined>()
 
-  /** @returns what gives the performance. It notes each row under the question, if there is one. */
+  /** @returns a function that resolves the performance and records each row under the related question, if any. */
   function search(row: Row<'tickets'>, said: string): () => Meant | undefined {
     const [oldId, cell, written] = [row.text('eventId'), row.clock('start'), row.clock('time')]
     const name = row.text('event') ?? oldId
@@ -126,7 +129,7 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       if (untimed) reading.ask('no-hour', said)
       return made ?? untimed
     }
-    // For a show that is still to come, a past day may be that of the sale.
+    // For an upcoming show, a past date may be the date of sale.
     if (untimed && !performances.some(performance => isNamed(performance) && Date.parse(performance.start) > nowMs))
       return () => (reading.ask('history', dated(untimed, timeZone)) === 'make' ? make() : undefined)
     const awayMs = (performance: VenuePerformance) =>

@@ -11,10 +11,13 @@ export const articles =
 /** Such as `Adult incl. programme`. */
 const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|with|mit|no|plus|ohne)\b|\+/i
 
-/** For each text that was asked about, the areas that its first question offers. */
+/** The areas offered by the first question about each text. */
 const askedFor = new WeakMap<Reading, Map<string, string>>()
 
-/** A performance that the import makes gets the first plan that has its first seat, or else a standing place for each ticket. */
+/**
+ * A performance created by the import uses the first plan that contains its first seat. Otherwise it gets one standing
+ * place per ticket.
+ */
 export function plan(
   { venue }: Reading,
   meant: Meant,
@@ -34,7 +37,7 @@ export function plan(
   return meant.is
 }
 
-/** An agency's ticket is most likely for an area in which it has a quota. */
+/** An agency's ticket is most likely to be for an area where the agency has an allocation. */
 export const withQuotaFirst = (meant: Meant, agency: string): Meant => ({
   ...meant,
   areas: meant.areas.toSorted(
@@ -44,7 +47,7 @@ export const withQuotaFirst = (meant: Meant, agency: string): Meant => ({
 
 /** The standing area that one of these texts names. */
 export function standingNamed(areas: readonly VenueArea[], ...texts: string[]): VenueArea | undefined {
-  // `Gallery bench` has the name of the gallery in it too, so the longest name counts.
+  // `Gallery bench` also contains the gallery's name, so the longest match wins.
   const [{ own: named } = { own: undefined }] = areas
     .filter(({ sectionId }) => !sectionId)
     .flatMap(area =>
@@ -63,10 +66,10 @@ export function standingNamed(areas: readonly VenueArea[], ...texts: string[]): 
 
 const rulesOut = /\b(not?|but|except|avoid|never|can ?t|cannot|unable|nicht|kein\w*|ohne|ausser)\b.*/
 
-/** What a wish says before any word such as `not`. */
+/** The part of a request before any negation, such as `not`. */
 const wanted = (text: string) => folded(text).replace(rulesOut, '')
 
-/** The section that a text asks for. Where it only rules sections out, the first of the others. */
+/** The section requested by a text. If the text only excludes sections, returns the first remaining one. */
 function sectionWished(areas: readonly VenueArea[], text: string): VenueArea | undefined {
   const sections = areas.filter(({ sectionId }) => sectionId)
   const namedIn = (words: string) => sections.filter(({ name }) => ` ${words} `.includes(` ${folded(name)} `))
@@ -79,9 +82,9 @@ const isArticleAt = (areas: readonly VenueArea[], text: string): boolean =>
   articles.test(folded(text)) && !withTicket.test(text) && !standingNamed(areas, text)
 
 /**
- * Where the tickets of a row without a seat go.
- * @param isUnlikeSeated other rows have seats, and none of them has this kind of price
- * @returns undefined for an article, and no area for any free seat
+ * Chooses the area for a row without seats.
+ * @param isUnlikeSeated other rows have seats, and none of them has this price type
+ * @returns undefined for merchandise, or no area if any available seat will do
  */
 export function areaFor(
   reading: Reading,
@@ -100,7 +103,7 @@ export function areaFor(
     reading.ask('any-seats', `${performance}, ${section.name}`)
     return { areaId: section.areaId }
   }
-  // One answer cannot serve performances with different areas.
+  // Performances with different areas need separate answers.
   const said = askedFor.get(reading) ?? new Map<string, string>()
   const [about, offered] = [
     (isArticle && priceName) || (area ?? priceName),

@@ -11,7 +11,7 @@ interface SeenTicketRow {
   performance: string
   codes: readonly string[]
   isOnPlan: boolean
-  /** How a question names the row's places. */
+  /** The label for the row's places in questions. */
   shown: string
 }
 
@@ -19,7 +19,7 @@ function joinParty(tickets: RepeatedSaleEntry['tickets'], partyCode: string | un
   for (const ticket of tickets) Object.assign(ticket, { code: undefined, isCodeShared: undefined, partyCode })
 }
 
-/** Says whether a row only repeats an earlier one. Further tickets with an earlier row's barcode join that row's party. */
+/** Detects rows that duplicate an earlier row. Additional tickets with an earlier row's barcode join that row's party. */
 export function repeatFinder(reading: Reading) {
   const seen = new Set<string>()
   /** The tickets of the first row with a barcode, in each order and performance. */
@@ -32,7 +32,7 @@ export function repeatFinder(reading: Reading) {
     const same = JSON.stringify([order.key, performance, state, tickets])
     const coded = JSON.stringify([order.key, performance, codes[0]])
     const [first] = firstWith.get(coded) ?? []
-    // The venue's export has a party's barcode in each of its rows.
+    // Our own export repeats a party's barcode in each of its rows.
     if (first && codes.length === 1 && reading.origin === ownSystem && row.text('order')) {
       first.isCodeShared = true
       joinParty(tickets, codes[0])

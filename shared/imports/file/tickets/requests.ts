@@ -3,12 +3,12 @@ import type { VenueArea, VenueTerms } from '../../venue-terms'
 import type { Row } from '../row'
 import { labelKey } from './seats'
 
-/* A row without seat numbers may still say where its guests want to sit. */
+/* A row without seat numbers may still include a seating request. */
 
 const saysNothing =
   /^(|any(where|seats?)?|tb[ac]|ga|generaladmission|unreserved|unallocated|na|none|freieplatzwahl)$/
 
-/** What the row says beyond the name of an area. The order keeps it, because the till may not heed it. */
+/** Any seating request beyond the area name. It is saved with the order because the till may not honour it. */
 export const requestIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): string =>
   [...row.headed('row'), ...row.headed('seat')]
     .filter(
@@ -17,7 +17,7 @@ export const requestIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): str
     .map(({ heading, cell }) => `${heading}: ${cell}`)
     .join(', ')
 
-/** The seats of the row that it names, if only one of these areas has such a row. */
+/** The seats in the requested row, if exactly one of these areas has that row. */
 export function rowWished(row: Row<'tickets'>, areas: readonly VenueArea[], { sections }: VenueTerms) {
   const label =
     row.text('row') ??
@@ -32,7 +32,7 @@ export function rowWished(row: Row<'tickets'>, areas: readonly VenueArea[], { se
   return other ? undefined : found
 }
 
-/** In a row that speaks of a wheelchair, the first ticket needs such a place, and the second the seat beside it. */
+/** If a row mentions a wheelchair, its first ticket needs a wheelchair space and its second the companion seat. */
 export function needsOf(row: Row<'tickets'>, n: number) {
   const said = [...row.all('seat'), ...row.all('priceName'), ...row.all('area')].join()
   if (!/wheel ?chair|rollstuhl/i.test(said)) return undefined

@@ -9,7 +9,10 @@ type ReversibleTicket = ReversibleSale['tickets'][number]
 
 const isOn = (one: ReversibleTicket, other: ReversibleTicket) => one.areaId === other.areaId && one.slot === other.slot
 
-/** The tickets of a sale that a return means: by barcode, by seat, or else the last ones, as those have no barcode. Undefined unless it has all. */
+/**
+ * Finds the tickets in a sale that a return refers to: by barcode, then by seat, and otherwise the last ones, since those
+ * have no barcode. Returns undefined unless all are found.
+ */
 function meantOf(sale: ReversibleSale, returned: readonly ReversibleTicket[]): ReversibleTicket[] | undefined {
   const left = [...sale.tickets]
   const found = returned.flatMap(ticket => {
@@ -26,7 +29,7 @@ function meantOf(sale: ReversibleSale, returned: readonly ReversibleTicket[]): R
   return found.length === returned.length ? found : undefined
 }
 
-/** What is left of a sale keeps its party's barcode. @returns the tickets that go */
+/** The remaining tickets keep the party's barcode. @returns the removed tickets */
 function takeFrom(sale: ReversibleSale, gone: ReversibleTicket[], refund: ReversibleSale): ReversibleTicket[] {
   const left = sale.tickets.filter(ticket => !gone.includes(ticket))
   const shares = pricesLeft(refund, gone, left)
@@ -39,16 +42,16 @@ function takeFrom(sale: ReversibleSale, gone: ReversibleTicket[], refund: Revers
   return gone.map(ticket => (ticket.isCodeShared ? { ...ticket, code: undefined, isCodeShared: undefined } : ticket))
 }
 
-/** A row that takes tickets back. */
+/** A row that returns tickets. */
 interface Return {
   entry: ReversibleSale
-  /** When, as far as the row says. */
+  /** The time of the return, if the row gives one. */
   at: string | undefined
-  /** How the trial names it. */
+  /** The row's label in the import preview. */
   name: string
 }
 
-/** Takes a return's tickets from the last of these sales that has them. @returns whether one has */
+/** Removes the returned tickets from the last of these sales that contains them. @returns whether a sale was found */
 function settle({ entry, name }: Return, sales: readonly ReversibleSale[], reading: Reading): boolean {
   const found = sales.flatMap(sale => {
     const gone = meantOf(sale, countedBySum(entry, sale.tickets))
@@ -68,7 +71,7 @@ function settle({ entry, name }: Return, sales: readonly ReversibleSale[], readi
 
 const takesBack = /refund|return|cancel|storno|rückgabe|erstatt/i
 
-/** A row's order, and then its buyer or its ticket, because a refund may have a number of its own. */
+/** Lookup keys for a row: its order, then its buyer or ticket, because a refund may have its own order number. */
 function keysOf({ performance, order, tickets: [first] }: ReversibleSale): string[] {
   const of = typeof performance === 'string' ? performance : `${performance.name} ${performance.start}`
   const ticket = first?.code ?? (first?.slot !== undefined && `${first.areaId} ${first.slot}`)
@@ -77,10 +80,10 @@ function keysOf({ performance, order, tickets: [first] }: ReversibleSale): strin
   )
 }
 
-/** In a list of transactions, a return or a row with a minus takes back tickets of another row, or of an earlier file. */
+/** In a transaction list, a return or negative row reverses tickets from another row or an earlier file. */
 export function openReversals(reading: Reading) {
   const sales = new Map<string, ReversibleSale[]>()
-  /** The returns that have found no sale above them. The newest row may stand first. */
+  /** Returns with no matching sale above them. The file may be sorted newest first. */
   const waiting = new Map<string, Return[]>()
   const counts = new Map<string, number>()
   return {
@@ -95,8 +98,8 @@ export function openReversals(reading: Reading) {
       if (waiting.has(key)) waiting.set(key, waiting.get(key)?.filter(reversal => !isSettled(reversal)) ?? [])
     },
     /**
-     * @returns the tickets that an earlier file may have brought; undefined if a whole row is cancelled in their place
-     * @throws Rejection if the row's order has tickets, and the row does not say which of them go
+     * @returns the tickets that may have come from an earlier file, or undefined if a whole row is cancelled instead
+     * @throws Rejection if the order has tickets and the row does not specify which are returned
      */
     takeBack(given: Return): ReversibleSale | undefined {
       const { entry, at = '' } = given
@@ -109,7 +112,7 @@ export function openReversals(reading: Reading) {
       counts.set(`${keys[0]} ${said}`, nth)
       entry.reversal = `${said} ${nth}`
       const all = [...others, ...own]
-      // A name that none of the order's tickets has is that of a discount or a credit.
+      // A price name that matches none of the order's tickets indicates a discount or credit.
       const { priceName } = entry
       if (
         priceName &&

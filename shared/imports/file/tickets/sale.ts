@@ -35,7 +35,7 @@ import { wholeRowsIn } from './whole-rows'
 type ParsedSale = ImportEntry<'tickets'>
 type TicketSaleRow = Row<'tickets'>
 
-/** Such a row may repeat the seat of its ticket. */
+/** A fee row may repeat its ticket's seat. */
 const feeRow =
   /^((booking|transaction|service|handling|card|restoration|theatre|venue|facility) )?(fees?|levy)$|^\p{L}*gebühr$/iu
 
@@ -43,10 +43,10 @@ const feeRow =
 const withOthers =
   /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
 
-/** In the place of seats, such words stand for several. */
+/** In the seat column, these words imply several seats. */
 const ofSeveral = /\b(two|three|four|five|six|pair|couple|together|row|zwei|drei|vier|reihe)\b/i
 
-/** So long after the start, a door may still let guests in. */
+/** How long after the start customers may still be admitted. */
 const doorOpenMs = 12 * 3_600_000
 
 const signsOfSale = [
@@ -64,7 +64,7 @@ const signsOfSale = [
 ] as const
 const isSale = (row: TicketSaleRow) => signsOfSale.some(field => row.text(field))
 
-/** A row that cannot be read is rejected later. */
+/** Unreadable rows are rejected later. */
 function codesOfRow(row: TicketSaleRow): string[] {
   const [cell = ''] = row.all('barcode')
   try {
@@ -81,17 +81,20 @@ interface Finders {
   orderOf: ReturnType<typeof orderFinder>
 }
 
-/** Reads the tickets of a row whose state is known. It notes in `sale` what the proof needs if the row is rejected. */
+/**
+ * Reads the tickets in a row whose status is known. Fills in `sale` with the details that the import check needs if the
+ * row is rejected.
+ */
 export function saleReader(
   reading: Reading,
   rows: readonly TicketSaleRow[],
   { sumOf, performanceOf, orderOf }: Finders,
 ) {
-  /** The names of the prices that rows with a seat have. */
+  /** The price names used by rows that have a seat. */
   const seatedPrices = new Set(
     rows.filter(row => /\d/.test(row.text('seat') ?? '')).map(row => row.text('priceName')),
   )
-  // A list of all seats has the free ones too.
+  // A full seat list also includes unsold seats.
   const hasSales = rows.some(isSale)
   const allCodes = rows.flatMap(codesOfRow)
   const [asPrinted, isRemark] = [printedCodes(reading, allCodes), remarksAmong(allCodes)]
@@ -133,7 +136,7 @@ export function saleReader(
       reading.ask('priced-comp', nameIn(row)) === 'free'
     )
       sale.minor = 0
-    // A family's ticket is one for each of its seats, and they share its price.
+    // A family ticket becomes one ticket per seat, with the price split between them.
     if (
       seats.length > sale.tickets &&
       forSeveral.test([...row.all('priceName'), ...row.party().map(group => group.priceName)].join(' '))
@@ -260,7 +263,7 @@ export function saleReader(
   }
 }
 
-/** What has become of a booking that is unpaid after its performance. */
+/** Decides the status of a booking that is still unpaid after its performance. */
 function afterwards(reading: Reading, example: string, hasDeposit: boolean): ParsedSale['state'] {
   return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
     reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as ImportAnswerTo<'unpaid-past'>

@@ -6,7 +6,7 @@ import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
-/** A seat as a file names it. */
+/** A seat as described in a file. */
 export interface SeatDescription {
   area: string
   row: string
@@ -25,17 +25,23 @@ const fillers = /\b(rows?|seats?|no|nr|reihe|pl[aä]tze?|sitz|table|tisch)\b/g
 export const labelKey = (label: string): string =>
   (folded(label).replace(fillers, '').replaceAll(' ', '') || joined(label)).replace(/^0+(?=.)/, '')
 
-/** A remark that only describes a seat or its guest. Any other, such as `odd` or `cancelled`, may change the row. */
+/**
+ * Remarks that only describe a seat or its occupant. Any other remark, such as `odd` or `cancelled`, may change the row's
+ * meaning.
+ */
 const ofSeat =
   /^( |wheel ?chair|w ?c|access(ible)?|carer|companion|aisle|end|of|row|restricted|view|r ?v|seats?|space|front|back|left|right|centre|adults?|child(ren)?|conc(ession)?s?|comps?|rollstuhl|begleitung|gang)*$/
 
-/** `next to E11` is a wish, and names somebody else's seat. */
+/** `next to E11` is a request that refers to someone else's seat. */
 const onlyNear =
   /^\D*\b(next to|besides?|behind|in front of|near(by)?|close to|opposite|adjacent|not|except|any\w* but|away from|neben|hinter|nicht|was|moved from|instead of)\b|^with\b/i
 
 const rangeAtMost = 100
 
-/** What stands between the seats of two rows: after `A1` or `A 1-3`, and before a word that does not go on with that seat. */
+/**
+ * The separator between seats in different rows. It follows `A1` or `A 1-3` and precedes a word that does not continue
+ * that seat.
+ */
 const betweenRows =
   /(?<=(?:^|\P{L})\p{L}{1,2} ?\d+(?: ?[-–,&+/] ?\d+)*)(?: ?[,;+&/\n] ?| and | und )(?!(?:rows?|seats?|reihe|platz|sitz)\b)(?=\p{L}[\p{L} ]*\d)/iu
 
@@ -45,12 +51,12 @@ const leavingOut =
 
 const usualSection =
   '(?:(?:front|rear|dress|upper|grand) )?(?:stalls|circle|balcony|gallery|parkett|rang|balkon)'
-/** `C5-6 Stalls`. */
+/** Such as `C5-6 Stalls`. */
 const sectionLast = new RegExp(`^([a-z]{1,2} ?\\d+(?: ?[-–,&] ?[a-z]{0,2}\\d+)*),? (${usualSection})$`, 'i')
 /** The space in `Stalls G1 Circle A1`. */
 const beforeSection = new RegExp(`(?<=\\d) (?=${usualSection} [a-z]{1,2} ?\\d)`, 'gi')
 
-/** `Circle D1-2, E3 to E4` as `Circle D1-2` and `Circle E3-E4`. A remark in brackets goes. */
+/** Splits `Circle D1-2, E3 to E4` into `Circle D1-2` and `Circle E3-E4`. Remarks in brackets are dropped. */
 function groupsIn(cell: string): string[] {
   let area = ''
   return cell
@@ -95,7 +101,7 @@ function eachIn(cell: string, hasRow: boolean): string[] {
   const count = Number(to) - Number(from) + 1
   if ((hasRow || row) && count > 1 && count <= rangeAtMost)
     return Array.from({ length: count }, (_, n) => `${row}${Number(from) + n}`)
-  // In `D5/6` the numbers follow each other. In `3/12` the first is the row.
+  // In `D5/6` the numbers are consecutive seats. In `3/12` the first number is the row.
   const numbers = cell.split('/').map(part => Number(/\d+$/.exec(part.trim())?.[0]))
   const areNeighbours = numbers.slice(1).every((number, n) => [1, 2].includes(number - (numbers[n] ?? 0)))
   const [first = '', ...more] = (hasRow ? cell.replace(/(?<=\d)\s(?=\d)/g, ',') : cell).split(
@@ -109,9 +115,9 @@ function eachIn(cell: string, hasRow: boolean): string[] {
     : [cell]
 }
 
-/** The seats that a row names: in columns of their own, or as `F12` or `Stalls, Row C, Seat 7`. */
+/** The seats listed in a row, either in separate columns or as `F12` or `Stalls, Row C, Seat 7`. */
 export function seatsSaid(row: Row<'tickets'>): SeatDescription[] {
-  // A row's cell may begin with its section.
+  // The row column may begin with the section.
   const [, section, inSection] =
     (!row.text('area') &&
       /^(?!row|reihe|box|loge|ta)(\p{L}{3}[\p{L} ]*?),? (?:row )?(\p{L}{1,2})$/iu.exec(
@@ -126,14 +132,14 @@ export function seatsSaid(row: Row<'tickets'>): SeatDescription[] {
   if (cell && /^(all|whole row|\d+ ?(seats?|tickets?|plätze))$/iu.test(cell))
     throw new Rejection('no-seat', cell)
   if (!cell || !/\d/.test(cell) || onlyNear.test(cell)) return []
-  // In `C7 +1`, the guest brings somebody.
+  // In `C7 +1`, the `+1` is a companion.
   const [, seat, more] = /(\d+) ?\+ ?(\d+)\b/.exec(cell) ?? []
   const [, remark] = /\d ?\((\D*)\)/.exec(cell) ?? []
   if (Number(more) <= Number(seat) || cell.includes('?') || (remark && !ofSeat.test(folded(remark))))
     throw new Rejection('unclear-seats', cell)
   if (isMadeDate(cell)) throw new Rejection('seat-date', cell)
   const last = row.text('lastSeat')?.replace(/\.0$/, '')
-  // `G12-10` runs backwards only if the row has so many tickets.
+  // Treat `G12-10` as a descending range only if the ticket count matches.
   const rising = cell.replace(/(\d+) ?[-–] ?(\d+)$/, (range, from, to) =>
     from - to > 0 && from - to + 1 === row.tickets() ? `${to}-${from}` : range,
   )
@@ -147,21 +153,21 @@ export function seatsSaid(row: Row<'tickets'>): SeatDescription[] {
       .filter(word => word.toLowerCase().replace(fillers, ''))
     const seat = words.pop() ?? ''
     const said = words.pop() ?? ''
-    // `x4` and `any 4` count the seats of a row.
+    // `x4` and `any 4` are seat counts within a row.
     if (label && /^(x|any|tb[ac]|not|of|for)$/i.test(said) && labelKey(said) !== labelKey(label))
       throw new Rejection('unclear-seats', cell)
-    // `E10-2` is no seat 2 in a row 10.
+    // `E10-2` does not mean row 10, seat 2.
     if (area && words.some(word => word.length < 3 && !folded(area).split(' ').includes(folded(word))))
       throw new Rejection('no-seat', cell)
     if (label && /\d/.test(said) && labelKey(said) !== labelKey(label)) throw new Rejection('no-seat', cell)
-    // Beside a row, a further group of seats may name its own.
+    // Even with a row column, a later group of seats may specify its own row.
     const isOtherRow = each.length > 1 && /^\p{Lu}$/u.test(said) && /^\p{L}$/u.test(label ?? '')
     const seatId = each.length === 1 ? row.text('seatId') : undefined
     return { area: area || words.join(' '), row: (isOtherRow ? said : label) ?? said, seat, seatId }
   })
 }
 
-/** None, if they cannot be read. */
+/** Returns 0 if the seats are unreadable. */
 export function seatCount(row: Row<'tickets'>): number {
   try {
     return seatsSaid(row).length
@@ -192,7 +198,7 @@ function slotsOf({ sections }: VenueTerms, { sectionId = '' }: VenueArea): Map<s
   return slots
 }
 
-/** The seats of these areas that fit, whatever area the file names. */
+/** The matching seats in these areas, ignoring the area given in the file. */
 export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row, seat }: SeatDescription): ImportedSeat[] {
   const key = `${labelKey(row)} ${labelKey(seat)}`
   return areas.flatMap(area => {
@@ -201,10 +207,10 @@ export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row,
   })
 }
 
-/** The answer that stands for a row of the plan. */
+/** The answer key that identifies a row of the plan. */
 export const rowKey = ({ areaId }: VenueArea, { label }: VenueRow): string => `${areaId}/${labelKey(label)}`
 
-/** Finds a seat on a plan, and asks for the area or the row that it cannot find. @returns no seat if any free one will do */
+/** Finds a seat on a plan, and asks if its area or row is unknown. @returns no seat if any available seat will do */
 function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescription): Partial<ImportedSeat> {
   const { venue } = reading
   const seated = all.filter(({ sectionId }) => sectionId)
@@ -213,7 +219,7 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescr
     if (slot !== undefined) return { areaId: area.areaId, slot }
   }
   const named = (text: string) => seated.filter(({ name }) => joined(name) === joined(text))
-  // A box has no rows, so its name may stand in the place of one.
+  // A box has no rows, so its name may appear in the row column.
   const [inBox] = [said.area + said.row, said.row].flatMap(box =>
     seatsLike(venue, named(box), { ...said, row: '' }),
   )
@@ -222,14 +228,14 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescr
     ({ name }) => joined(said.area).length > 2 && joined(name).startsWith(joined(said.area)),
   )
   let areas = named(said.area).length > 0 || begun.length !== 1 ? named(said.area) : begun
-  // What is left before the last seat may be further seats, which must not pass for a section.
+  // The text before the last seat may be more seats, which must not be mistaken for a section.
   if (areas.length === 0 && /(^| )\p{L}{1,2} \d|\d \d/u.test(said.area))
     throw new Rejection('no-seat', seatText(said))
   if (said.area && areas.length === 0 && seated.length > 1) {
     const question = {
       about: said.area,
       named: () => seated.map((area): [string, string] => [area.areaId, area.name]),
-      // Such words are rather a remark than a name.
+      // Lower-case text is more likely to be a remark than a name.
       isInDoubt: /^\p{Ll}/u.test(said.area),
     }
     const { answer } = reading.askAbout('area', seatText(said), question)
@@ -240,7 +246,7 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescr
   const [, seat = '', letters = ''] = /^(\d+)(\p{L}{1,2})$/u.exec(said.row ? '' : said.seat) ?? []
   const [found, other] =
     like(said).length === 0 && letters ? like({ ...said, row: letters, seat }) : like(said)
-  // A number alone may be how many seats there are, so it means no seat of a box.
+  // A bare number may be a seat count, so do not match it to a seat in a box.
   const isBare = !said.area && !said.row && !letters && seated.length > 1
   if (found && !other && !isBare) return found
 
@@ -264,7 +270,7 @@ function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescr
   return { areaId: area.areaId, slot }
 }
 
-/** Tries every seat before it rejects the row, so that a question counts all that it concerns. */
+/** Tries every seat before rejecting the row, so that each question counts all affected seats. */
 export function seatsOnPlan(
   reading: Reading,
   all: readonly VenueArea[],

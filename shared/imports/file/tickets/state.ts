@@ -12,7 +12,7 @@ import { notesDebt } from './noted-deposits'
 
 type ImportedSaleState = ImportEntry<'tickets'>['state']
 
-/** An earlier state's words have a later one's in them, such as `unpaid`. */
+/** Order matters, because earlier patterns contain later ones (`unpaid` contains `paid`). */
 const words: [ImportedSaleState, RegExp][] = [
   [
     'cancelled',
@@ -40,7 +40,7 @@ export const wasScanned = (row: Row<'tickets'>): boolean =>
   (row.isMarked('isScanned') && !/^(not?|nicht)\b/i.test(row.text('isScanned') ?? '')) ||
   row.all('status').some(cell => /^(check(ed)?in|used|scanned)$/.test(joined(cell)))
 
-/** How many of a scanned row's tickets have come in, if it says so, as in `2 of 4`. A lone `1` may be a yes. */
+/** How many of a scanned row's tickets were admitted, if stated, as in `2 of 4`. A lone `1` may just mean yes. */
 export const scannedCount = (row: Row<'tickets'>): number =>
   Number(/^(?!1$)(\d\d?)(?: of \d+| ticket)?$/.exec(row.text('isScanned') ?? '')?.[1] ?? Infinity)
 
@@ -52,22 +52,25 @@ export const isCalledPartPaid = (row: Row<'tickets'>): boolean =>
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))
 
-/** In a list of transactions, such a row takes an earlier one back. */
+/** In a transaction list, such a row reverses an earlier one. */
 export const isReturn = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => /^(return|refund|cancel+ation|storno|ruckgabe)$/.test(joined(cell)))
 
-/** The states that say more than paid, unpaid or cancelled. The cashier finds them in the order's note. */
+/** Statuses that carry more information than paid, unpaid or cancelled. They are copied to the order note for the cashier. */
 export const tellingStates = (row: Row<'tickets'>): string[] => [
   ...row.all('status').filter(cell => !stateIn(cell) || partRefunded.test(joined(cell))),
   ...row.all('isPaid').filter(cell => /\p{L}/u.test(cell) && !flagIn(cell) && !stateIn(cell)),
   ...row.cancellation().unclear,
 ]
 
-/** The endings of those words, and what may stand beside them without changing their sense. */
+/** Suffixes and filler words that do not change the meaning of a status. */
 const harmless =
   /^( |l?ed|d|l?ation|ated|iert|ierung|o|and|und|in|full|fully|by|via|with|per|on|at|the|am|customer|guest|kunde|order|ticket|booking|payment|zahlung|online|offline|cash|bar|card|karte|che(ck|que)|bacs|bank|transfer|paypal|stripe|eventbrite|door|boxoffice)*$/
 
-/** Undefined unless each word is understood: `Paid £10`, `Reserved, paid` and `Refund declined` say more than a state. */
+/**
+ * Returns undefined unless every word is recognised. `Paid £10`, `Reserved, paid` and `Refund declined` are more than a
+ * simple status.
+ */
 export function stateIn(cell: string): ImportedSaleState | undefined {
   let rest = isQueried(cell)
     ? ''
@@ -81,12 +84,12 @@ export function stateIn(cell: string): ImportedSaleState | undefined {
   return found.length === 1 && harmless.test(rest) ? found[0]?.[0] : undefined
 }
 
-/** Other states, such as `Confirmed`, say only that a booking stands. */
+/** Other statuses, such as `Confirmed`, only mean that the booking is valid. */
 const saysPaid = /paid|bezahlt|collected|abgeholt|check|used|scanned/
-/** Any other way to pay is shown to the manager. */
+/** Any other payment method is shown to the manager. */
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)$/
-/** Its day or its number may follow, but no sum. A split payment names several. */
+/** The method may be followed by a date or reference number, but not an amount. A split payment lists several methods. */
 export const isPlainWay = (cell: string): boolean =>
   !isQueried(cell) &&
   cell
@@ -95,7 +98,7 @@ export const isPlainWay = (cell: string): boolean =>
     .every(way => plainWay.test(joined(way)) || /^(credit|debit)$/i.test(way))
 const wayInDoubt =
   /\?|invoice|rechnung|account|door|abendkasse|follow|night|collect|cobo|later|debt|await|promis|expect|pending|in (the )?post|outstand|arriv|offen|\b(will|to pay|pays|paying|zahlt|due|owe[sd]|owing|iou|none|nil|not?|hold|tb[ac])\b/i
-/** Such a payment has failed or gone back, whatever the other columns say. */
+/** These indicate a failed or reversed payment, regardless of the other columns. */
 const wayUndone =
   /bounc|chargeback|revers|disput|stopped|declin|failed|expired|invalid|refund|cancel|void|storn|erstatt/i
 const notedEnd =
@@ -103,7 +106,7 @@ const notedEnd =
 const notedDebt =
   /\b(unpaid|not (yet )?paid|to pay|will pay|pay(s|ing)? (on|at|later|\w+day)|zahlt|owe[sd]|owing|due(?! to)|outstanding|deposit|balance|part[ -]paid|awaiting|invoiced?|to follow|bounced|provisional|reserved(?! seat)|on hold|wait(ing )?list|unbezahlt|nicht bez(ahlt)?|anzahlung|offen|rechnung)\b/i
 
-/** A seat list may have the venue's own holds among its buyers. */
+/** A seat list may show the venue's own holds as buyers. */
 const keptSeats =
   /^(house( seats?)?|(house|tech|company|production) holds?|holds?|held|blocked|killed|kills?|(sound|lighting|lx|mixing|tech) desk|free|available|empty|unsold|not (yet )?sold|no sale|returns?|released|unallocated|unused|left ?over|remaining|r[üu]cklauf|nicht verkauft|spare|vacant|broken|frei|gesperrt|dienstplatz)$|\b(allocation|not for sale|keep (free|clear|empty)|broken seat|do not sell)\b/i
 
@@ -111,7 +114,7 @@ const statePrice = /^(reserv(ation|ed)|pending|unpaid|refund(ed)?|cancel+ed|void
 
 const exampleOf = (row: Row<'tickets'>) => row.text('order') ?? row.text('name') ?? row.text('lastName') ?? ''
 
-/** A day that is still to come says when a payment is due, and `3/4` may be a share. */
+/** A future date is a due date, and `3/4` may be a fraction. */
 function hasPassed(cell: string, { venue }: Reading): boolean {
   const [, part, whole] = /^([1-9])\/([2-9]|10)$/.exec(cell) ?? []
   if (Number(part) <= Number(whole)) return false
@@ -119,11 +122,11 @@ function hasPassed(cell: string, { venue }: Reading): boolean {
   return days.length > 0 ? days.some(day => Date.parse(day) <= venue.nowMs + 86_400_000) : isDate(cell)
 }
 
-/** A card that was declined leaves its booking unpaid, or ends it. */
+/** A declined card could mean that the booking is either unpaid or cancelled. */
 const paymentIn = (cell: string) =>
   /declin|fail|expired|invalid|abgelaufen/i.test(cell) ? undefined : stateIn(cell)
 
-/** What the columns beside a row's state say of it: `Paid`, the way to pay, and a note. */
+/** The statuses implied by the row's other columns: `Paid`, the payment method and the note. */
 function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const meaning = (about: string, isInDoubt = true) =>
     reading.askAbout('status', exampleOf(row), { about, isInDoubt }).answer
@@ -135,11 +138,11 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   const flag =
     flagIn(paid) ??
     (hasPassed(paid, reading) || isPlainWay(paid.replace(/^(y|yes|paid)\b/i, '')) ? 'yes' : undefined)
-  // Some words for a debt are surnames too.
+  // Some words that indicate a debt are also surnames.
   const names = [...row.all('name'), ...row.all('lastName')].map(name =>
     name.replace(/(?<=^|\p{L} )(Due|Offen)$/u, ''),
   )
-  // Beside a state, a note speaks against it only with its first words.
+  // If the row has a status, only the first words of a note can contradict it.
   const remarks = [...(hasState ? note.split(' ', 2) : [note]), ...names]
   const [noted] =
     notedEnd.exec(reading.origin === ownSystem ? '' : remarks.join(' ')) ??
@@ -162,7 +165,8 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   return [
     flag === 'no' ? 'unpaid' : paid && flag !== 'yes' && (paymentIn(paid) ?? meaning(paid)),
     isOpen && by && (paymentIn(by) ?? ((isByInDoubt || !isPlainWay(by)) && meaning(by, isByInDoubt))),
-    // Where other columns say that it is paid, a way such as `Unpaid` contradicts them, but `Pay on collection` does not.
+    // If other columns show the row as paid, a payment method of `Unpaid` contradicts them, but `Pay on collection` does
+    // not.
     !isOpen &&
       isCalledPaid &&
       (wayUndone.test(by) || (stateIn(by) === 'unpaid' && !/collect/i.test(by) && !wasScanned(row))) &&
@@ -173,7 +177,10 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   ].flatMap(state => state || [])
 }
 
-/** Whether a row's tickets are paid. Of several columns, the one that says the least counts. `worthOf` gives their prices together. */
+/**
+ * Whether a row's tickets are paid. If columns disagree, cancelled wins over unpaid, and unpaid over paid. `worthOf`
+ * returns the tickets' total price.
+ */
 export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): ImportedSaleState {
   const meaning = (about: string) => reading.askAbout('status', exampleOf(row), { about }).answer
   const { isCertain, unclear } = row.cancellation()
@@ -182,7 +189,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     return Number(count) < Number(all)
   })
   if (ofSome && !isCertain) throw new Rejection('part-cancelled', ofSome)
-  // The sums say how much, and the trial asks about them.
+  // The amounts show how much was paid, and the import preview asks about them.
   const isPartPaid = (cell: string) =>
     partPaid.test(joined(cell)) && (row.text('paidSum') ?? row.text('outstanding'))
   const said = [
@@ -222,7 +229,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     said.length === 0
   )
     return 'unpaid'
-  // The trial asks what a comp's price means.
+  // The import preview asks separately about a comp that has a price.
   const isShort =
     paid !== undefined &&
     !(paid === 0 && isComp(row)) &&
@@ -266,7 +273,7 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     const isInDoubt = paid === undefined || namesPaidPrice(row.text('priceName') ?? '') || row.has('people')
     return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt }).answer as ImportedSaleState
   }
-  // With nothing left to pay, the rest of a deposit has been paid since.
+  // If a deposit was taken and nothing is outstanding, the balance has since been paid.
   const isPaidUp = outstanding === 0 && isDeposit
   return (outstanding || (isShort && !isPaidUp)) && reading.ask('part-paid', example) === 'unpaid'
     ? 'unpaid'

@@ -7,42 +7,42 @@ const pricesIn = (lines: string[], answers?: ImportAnswers) =>
     entry.state === 'paid' ? entry.tickets.map(one => one.priceMinor) : [],
   )
 
-it.each(['Price (pence)', 'price_cents'])('reads the sums under %s as cents', heading => {
+it.each(['Price (pence)', 'price_cents'])('reads the amounts under %s as cents', heading => {
   expect(pricesIn([`Order,Event,Seat,${heading}`, 'K1,Gala,F1,1850'])).toEqual([18_50])
 })
 
-it('keeps fees and donations out of a sum, unless the manager says that it has none', () => {
+it('deducts fees and donations from a total, unless the manager says it excludes them', () => {
   const lines = ['Order,Event,Seats,Booking fee,Donation,Total', 'K1,Gala,F1-2,1.50,5,42.50']
   expect(pricesIn(lines)).toEqual([18_00, 18_00])
   expect(pricesIn(lines, { 'fee-in-sum': 'apart' })).toEqual([21_25, 21_25])
 })
 
-it('lets a ticket cost what was paid, if the manager calls it reduced', () => {
+it('prices a ticket at the amount paid if the manager says it was reduced', () => {
   const lines = ['Order,Event,Seat,Face value,Paid', 'K1,Gala,F1,18.00,18.00', 'K2,Gala,F2,18.00,12.00']
   expect(pricesIn(lines, { 'part-paid': 'reduced' })).toEqual([18_00, 12_00])
 })
 
-it('takes a sale back by its refund in a list of transactions', () => {
+it('reverses a sale that is refunded in a transaction list', () => {
   const rows = ['K1,Sale,Gala,F1,18', 'K2,Sale,Gala,F2,12', 'K2,Refund,Gala,F2,12']
   expect(pricesIn(['Order,Type,Event,Seat,Price', ...rows])).toEqual([18_00])
 })
 
-it('sells no free seat of a list that has all seats', () => {
+it('does not sell the unsold seats in a full seat list', () => {
   const lines = ['Event,Seat,Name,Price', 'Salt Road,F1,Ann Lee,18', 'Salt Road,F2,,']
   expect([pricesIn(lines), read(lines).asked.unsold]).toEqual([[18_00], 'open'])
 })
 
-it('takes a sale back by a refund that has a number of its own', () => {
+it('reverses a sale whose refund has its own order number', () => {
   const rows = ['9001,Gus Finn,Gala,F1,8', '9002,Hana Finn,Gala,F5,9', '9003,Hana Finn,Gala,F5,-9']
   expect(pricesIn(['Order,Name,Event,Seat,Amount', ...rows])).toEqual([8_00])
 })
 
-it('asks about a row with nothing under the sum paid', () => {
+it('asks about a row whose amount paid is empty', () => {
   const lines = ['Order,Event,Seat,Total,Paid', 'K1,Gala,F1,45.00,45.00', 'K2,Gala,F2,45.00,']
   expect([pricesIn(lines), read(lines).asked.unticked]).toEqual([[45_00], 'open'])
 })
 
-it('shares what was paid of an order, where each of its rows repeats that', () => {
+it('splits an order’s amount paid when every row repeats it', () => {
   const rows = ['K1,Gala,F1,18,36', 'K1,Gala,F2,18,36', 'K2,Gala,F3,18,20', 'K2,Gala,F4,18,20']
   const { entries } = read(['Order,Event,Seat,Price,Amount paid', ...rows], { 'part-paid': 'unpaid' })
   expect(entries.map(entry => [entry.state, entry.order.paidMinor])).toEqual([
@@ -64,7 +64,7 @@ it.each([
   expect([entries[0]?.state, entries[0]?.order.paidMinor, question]).toEqual([state, paidMinor, asks])
 })
 
-it('reads a sum among the yeses and noes under Paid', () => {
+it('reads an amount in a yes/no Paid column', () => {
   const rows = ['K1,Gala,F1,60,Yes', 'K2,Gala,F2,60,€30', 'K3,Gala,F3,60,No']
   expect(
     read(['Order,Event,Seat,Total,Paid', ...rows]).entries.map(entry => [entry.state, entry.order.paidMinor]),
@@ -81,7 +81,7 @@ it.each(['€40 due', '€10 deposit paid', 'awaiting cheque'])('asks about the 
   )
 })
 
-it('lets one ticket cost its row’s sum, if that is below its price', () => {
+it('prices a single ticket at the row total if that is below its price', () => {
   expect(pricesIn(['Order,Event,Seat,Price,Total', 'K1,Gala,F1,18,12', 'K2,Gala,F2,18,36'])).toEqual([
     12_00, 18_00,
   ])
@@ -97,14 +97,14 @@ it.each([
   expect(Object.values(asked)).toContain('open')
 })
 
-it('takes a discount off a gross sum', () => {
+it('deducts a discount from a gross amount', () => {
   expect(pricesIn(['Order,Event,Seat,Gross,Discount,Net', 'K1,Gala,F1,8,2,6'])).toEqual([6_00])
   expect(pricesIn(['Order,Event,Seats,Gross,Discount', 'K1,Gala,F1-2,16,4'], { discounted: 'less' })).toEqual(
     [6_00, 6_00],
   )
 })
 
-it('reads each cell under “Refunded” by itself, and asks about words', () => {
+it('reads each cell under “Refunded” independently, and asks about free text', () => {
   const cells = ['Yes', 'No', '€0.00', 'not yet', '€5.00', '20.12.2026', 'F7 only']
   const lines = [
     'Order,Event,Seat,Total,Refunded',
@@ -133,12 +133,12 @@ it.each([
   expect(Object.values(asked)).toContain('open')
 })
 
-it('reads the price of each ticket under the row’s sum', () => {
+it('reads a per-ticket price in the total column', () => {
   const rows = ['K1,Gala,F1-2,2 x €18.50', 'K2,Gala,F3-4,€10 each', 'K3,Gala,F5-6,30']
   expect(pricesIn(['Order,Event,Seats,Total', ...rows])).toEqual([18_50, 18_50, 10_00, 10_00, 15_00, 15_00])
 })
 
-it('takes a companion for no seat', () => {
+it('does not mistake a companion for a seat', () => {
   const { seats, reasons } = read([
     'Order,Event,Seats',
     'K1,Gala,F7 +1',
@@ -151,7 +151,7 @@ it('takes a companion for no seat', () => {
   ])
 })
 
-it('takes a part of a row back, and leaves its party’s barcode with the rest', () => {
+it('reverses part of a row, and keeps the party’s barcode on the remaining tickets', () => {
   const ticketsIn = (...rows: string[]) =>
     read(['Order,Barcode,Event,Seats,Qty,Total', ...rows]).entries.map(({ state, tickets }) =>
       [
@@ -170,24 +170,24 @@ it('takes a part of a row back, and leaves its party’s barcode with the rest',
   ).toEqual(['paid,770001 15', 'cancelled,15', 'cancelled,15,15'])
 })
 
-it('takes tickets back where the newest row stands first', () => {
+it('reverses tickets in a file sorted newest first', () => {
   expect(pricesIn(['Order,Event,Qty,Total', 'K1,Loud Night,-1,-15', 'K1,Loud Night,3,45'])).toEqual([
     15_00, 15_00,
   ])
 })
 
-it.each(['K1,Gala,,-1,-15', 'K1,Gala,F1,,-2'])('does not guess which tickets %s takes back', row => {
+it.each(['K1,Gala,,-1,-15', 'K1,Gala,F1,,-2'])('does not guess which tickets %s returns', row => {
   expect(read(['Order,Event,Seats,Qty,Total', 'K1,Gala,F1-2,2,30', row]).reasons).toEqual(['3 which-tickets'])
 })
 
-it('reads a barcode without the spaces of its print', () => {
+it('strips the printed spaces from a barcode', () => {
   expect(read(['Order,Barcode,Event,Seat', 'K1,8800 0005,Gala,F1']).entries).toMatchObject([
     { tickets: [{ code: '88000005' }] },
   ])
 })
 
 it.each(['Price each,Amount paid', 'Price,Deposit', 'Unit price,Paid?'])(
-  'takes a part of several tickets under %s for a deposit',
+  'treats a part payment for several tickets under %s as a deposit',
   headings => {
     const { entries, asked } = read([
       `Order,Event,Seats,${headings}`,
@@ -202,7 +202,7 @@ it.each(['Price each,Amount paid', 'Price,Deposit', 'Unit price,Paid?'])(
   },
 )
 
-it('rejects only the row of an odd cell among the children, and reads a party under the price type', () => {
+it('rejects only the row with an invalid child count, and reads a party from the price type column', () => {
   const { seats, reasons } = read([
     'Name,Event,Adults,Children',
     'Al Bo,Loud Night,2,2',
@@ -220,18 +220,18 @@ it('takes a percentage off a row', () => {
   ).toEqual([18_00, 18_00])
 })
 
-it('takes a number alone for no seat of a box', () => {
+it('does not mistake a bare number for a seat in a box', () => {
   expect(read(['Name,Event,Seats,Total', 'Al Bo,Gala,2,40']).reasons).toEqual(['2 no-seat'])
 })
 
 it.each([
   [['Salt Road', 'Name,Seats,Qty,Total', 'Al Bo,F1-2,2,16', ',,2,16', 'Gala', 'Cy Do,F1,1,8', ',,1,8']],
   [['Name,Show,Qty,Total', 'Al Bo,Loud Night,1,8', 'Cy Do,Loud Night,1,8', ',,2,16', 'Ed Fa,Loud Night,1,8']],
-])('passes over a subtotal without a word', lines => {
+])('skips an unlabelled subtotal', lines => {
   expect([pricesIn(lines), read(lines).asked.sums]).toEqual([[8_00, 8_00, 8_00], undefined])
 })
 
-it('takes an x beside ticks for a no, and asks about one beside Y', () => {
+it('reads an x as no in a column of ticks, and asks about it in a column that uses Y', () => {
   const paid = (yes: string) => [
     'Order,Event,Seat,Price,Paid',
     `K1,Salt Road,F1,20,${yes}`,
@@ -241,13 +241,13 @@ it('takes an x beside ticks for a no, and asks about one beside Y', () => {
   expect(read(paid('Y')).asked['status:x?']).toBe('open')
 })
 
-it('shares the price of a family’s ticket between its seats', () => {
+it('splits the price of a family ticket between its seats', () => {
   expect(pricesIn(['Order,Event,Seats,Qty,Ticket type,Price', 'K1,Gala,F1-4,1,Family,40'])).toEqual(
     Array(4).fill(10_00),
   )
 })
 
-it('takes the price that includes the tax', () => {
+it('uses the price including tax', () => {
   expect(
     pricesIn(['Order,Event,Seat,Price excl VAT,VAT,Price incl VAT', 'K1,Gala,F1,16.67,3.33,20']),
   ).toEqual([20_00])
@@ -274,7 +274,7 @@ it.each([
   ).toEqual(prices)
 })
 
-it('rejects sums that do not add up to the price', () => {
+it('rejects amounts that do not add up to the price', () => {
   const { entries, reasons } = read(
     [
       'Order,Event,Seats,Total,Paid,Owing',
@@ -290,7 +290,7 @@ it('rejects sums that do not add up to the price', () => {
   ])
 })
 
-it('asks whether a sum in a reservation’s note was paid, and counts it once', () => {
+it('asks whether an amount in a reservation’s note was paid, and counts it once', () => {
   const lines = [
     'Order,Event,Seat,Price,Status,Notes',
     ...[1, 2].map(n => `K1,Gala,F${n},30,Reserved,€40 deposit paid`),
@@ -299,12 +299,12 @@ it('asks whether a sum in a reservation’s note was paid, and counts it once', 
   expect(read(lines, { 'noted-deposit': 'deposit' }).entries[1]?.order.paidMinor).toBe(40_00)
 })
 
-it('leaves open what a price is for, if it is three times a single ticket’s', () => {
+it('asks whether a price is per ticket if it is three times the single-ticket price', () => {
   const rows = ['K1,Gala,F1,26', 'K2,Gala,F2-3,26 each', 'K3,Gala,F4-6,78']
   expect(read(['Order,Event,Seats,Price', ...rows]).asked['price-of']).toBe('open')
 })
 
-it('asks about a row that was paid less than its sum, although nothing is left to pay', () => {
+it('asks about an underpaid row even if nothing is outstanding', () => {
   const lines = ['Order,Event,Seat,Total,Paid,Balance due', 'K1,Gala,F1,16.00,8.00,0.00']
   expect([read(lines).asked['part-paid'], pricesIn(lines, { 'part-paid': 'reduced' })]).toEqual([
     'open',

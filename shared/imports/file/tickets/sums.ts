@@ -13,18 +13,18 @@ type TicketAmountRow = Row<'tickets'>
 const currencyOf = (row: TicketAmountRow, usual?: string) =>
   row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
 
-/** Such a heading settles what a price is for. A price that had `each` in its cell has none. */
+/** These headings show that a price is per ticket. A price that had `each` in its cell has an empty heading. */
 const saysEach = (row: TicketAmountRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
-/** A row's discount, with a word such as `Free` as its percentage. */
+/** A row's discount, with words such as `Free` converted to a percentage. */
 const discountIn = (row: TicketAmountRow) => inFigures(row.text('discount') ?? '').replace(/ off$/i, '')
 
 const discounts = new WeakMap<TicketAmountRow, number>()
 
 /**
- * What a row's price must be lowered by. Only the manager knows whether it is the price before the discount.
- * @param prices how many times the row's price is in `fromMinor`
+ * The amount to deduct from a row's price. The manager must confirm whether the price is before discount.
+ * @param prices how many times the row's price is included in `fromMinor`
  */
 function discountOf(
   row: TicketAmountRow,
@@ -48,7 +48,7 @@ function discountOf(
   return minor * (discounts.get(row) ?? 0)
 }
 
-/** What may be off a row's prices: nothing, its discount, or that for each ticket. */
+/** The possible deductions from a row's prices: none, the discount once, or the discount per ticket. */
 function discountsSaid(row: TicketAmountRow, priceMinor: number, tickets: number, currency: string): number[] {
   const cell = withoutMinus(discountIn(row))
   const share = cell.endsWith('%') ? Math.round((priceMinor * Number.parseFloat(cell)) / 100) : undefined
@@ -56,7 +56,10 @@ function discountsSaid(row: TicketAmountRow, priceMinor: number, tickets: number
   return [0, minor, minor * tickets]
 }
 
-/** Whether a file's prices, divided by the tickets of their rows, come to fewer different ones, or one of them to a single ticket's. */
+/**
+ * Whether the file's prices look like row totals: dividing them by the ticket count gives fewer distinct values, or gives
+ * the price of a single ticket.
+ */
 function looksLikeTotals(rows: readonly TicketAmountRow[]): boolean {
   const [whole, divided, single, shares] = [
     new Set<number>(),
@@ -73,7 +76,7 @@ function looksLikeTotals(rows: readonly TicketAmountRow[]): boolean {
       if (tickets === 1) single.add(minor)
       else shares.set(minor, minor / tickets)
     } catch (error) {
-      // The row is rejected when its turn comes.
+      // The row is rejected later, when it is read.
       if (!(error instanceof Rejection)) throw error
     }
   return (
@@ -81,7 +84,7 @@ function looksLikeTotals(rows: readonly TicketAmountRow[]): boolean {
   )
 }
 
-/** Whether a row has several price types, or the venue's prices for its show speak against its price being one ticket's. */
+/** Whether a row has several price types, or the venue's prices for the show suggest that its price is not per ticket. */
 function looksLikeTotal(row: TicketAmountRow, tickets: number, { venue }: Reading): boolean {
   const minor = row.minor('price', currencyOf(row)) ?? 0
   const prices = venue.performances.flatMap(
@@ -92,7 +95,7 @@ function looksLikeTotal(row: TicketAmountRow, tickets: number, { venue }: Readin
   return row.party().filter(group => group.count > 0).length > 1 || (prices.length > 0 && isOdd)
 }
 
-/** The price of each ticket of a party, if the headings of its columns have them all, such as `Adults @ £12`. */
+/** The price of each ticket in a party, if every column heading includes one, as in `Adults @ £12`. */
 export function partyPricesOf(row: TicketAmountRow, currency: string): number[] | undefined {
   const prices = row
     .party()
@@ -101,8 +104,8 @@ export function partyPricesOf(row: TicketAmountRow, currency: string): number[] 
 }
 
 /**
- * Gives what the venue has kept for a row. `total` is for all its tickets, and `price` for one, unless the manager says
- * otherwise.
+ * Works out the amount that the venue kept for a row. `total` covers all its tickets and `price` covers one, unless the
+ * manager says otherwise.
  */
 export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
   let areTotals: boolean | undefined
@@ -118,7 +121,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
     return answers.get(row) === 'each'
   }
   let isShownEach: boolean | undefined
-  /** Another row has paid its price once for each ticket. */
+  /** Whether any row's amount paid equals its price times its ticket count. */
   const showsEach = () =>
     (isShownEach ??= rows.some(row => {
       const [price, paid] = (['price', 'paidSum'] as const).map(field =>
@@ -130,7 +133,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
     }))
   const told = new WeakSet<TicketAmountRow>()
   const fees = new WeakMap<TicketAmountRow, string>()
-  /** Whether a sum has the row's fees and donations in it. */
+  /** Whether the amount includes the row's fees and donations. */
   function hasFee(row: TicketAmountRow): boolean {
     const [{ heading = '', cell = '' } = {}] = [...row.headed('total'), ...row.headed('paidSum')]
     const [total, paid, ...others] = [row.text('total'), row.text('paidSum'), ...row.all('fee')].map(cell =>
@@ -150,7 +153,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
     const [price, said, paidSoFar, outstanding = 0, back = 0] = (
       ['price', 'total', 'paidSum', 'outstanding', 'refunded'] as const
     ).map(field => row.minor(field, currency))
-    // A reservation's sum may be 0 because nothing is paid yet, and a sum may have its refund off already.
+    // A reservation's total may be 0 because nothing has been paid yet, and a total may already be net of its refund.
     const given = said === 0 && price && !isPaid && !back && !row.text('discount') ? undefined : said
     const refunded = price && back > 0 && price * tickets - back === given ? 0 : back
     const listed = price === undefined ? partyPricesOf(row, currency) : undefined
@@ -160,13 +163,13 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
       (paidSoFar === undefined && price !== undefined
         ? undefined
         : (paidSoFar ?? 0) + outstanding || undefined)
-    // A ticket is worth its price, so a fee on top stays out, as it does in a row of one ticket.
+    // A ticket is worth its price, so exclude any fee on top, as for single-ticket rows.
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
     const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
     const offs = price ? discountsSaid(row, price, tickets, currency) : []
     const onTopMinor = [feeMinor, feeMinor * tickets].find(fee => fee > 0 && offs.includes(fee - overMinor))
     const isFeeOnTop = onTopMinor !== undefined
-    // Beside a discount that the row does not give as a sum, its price cannot show whether the fee is in its total.
+    // If there is a discount whose amount is not given, the price cannot show whether the total includes the fee.
     const mayHaveFee =
       price === undefined
         ? total && (given ?? !listed)
@@ -176,9 +179,9 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
           overMinor < feeMinor &&
           ![0, ...offs].includes(-overMinor)
     const extraMinor = isFeeOnTop ? onTopMinor : mayHaveFee && feeMinor > 0 && hasFee(row) ? feeMinor : 0
-    // Beside one ticket's price, a higher sum may be the whole order's.
+    // For a single ticket, a total above its price may be the total of the whole order.
     const isRowsSum = tickets !== 1 || (given ?? Infinity) - extraMinor < (price ?? 0)
-    // What was paid of several tickets may be only a part of their prices.
+    // The amount paid for several tickets may be only a part payment.
     const isPart =
       given === undefined &&
       overMinor < 0 &&
@@ -211,7 +214,7 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
   }
 }
 
-/** What a row that is not paid in full says was paid of it. A cancelled one says only that nothing is left of that. */
+/** The amount paid towards a row that is not paid in full. For a cancelled row, this is either 0 or undefined. */
 export function paidOf(
   row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },
@@ -226,24 +229,27 @@ export function paidOf(
     (paid + rest < minor || paid + rest > Math.max(minor, row.minor('total', currency) ?? 0) + beside)
   )
     throw new Rejection('unbalanced', `${row.text('paidSum')} + ${row.text('outstanding')}`)
-  // A fee may be paid or owed beside the tickets.
+  // The amount paid or owed may include a fee on top of the tickets.
   const part = paid !== undefined && paid < minor ? paid : rest && minor - rest
   return part !== undefined && part >= 0 && part < minor ? part : undefined
 }
 
-/** A party's tickets share its sum evenly, except the free ones. `names` are the prices of its first tickets. */
+/**
+ * A party's total is split evenly between its tickets, excluding free ones. `names` holds the price names of the first
+ * tickets.
+ */
 export function evenWeights(tickets: number, names: readonly string[]): number[] {
   const weights = Array.from({ length: tickets }, (_, n) => Number(!namesFreePrice(names[n] ?? '')))
   return weights.includes(1) ? weights : weights.map(() => 1)
 }
 
-/** Without an order's number, a sum of so many prices is not that of one ticket. */
+/** Without an order number, a total that is a multiple of the price must cover several tickets. */
 export function hasSumOfSeveral(row: TicketAmountRow): boolean {
   const [price = 0, total = 0] = (['price', 'total'] as const).map(field => row.minor(field, currencyOf(row)))
   return !row.has('order') && total > price && total % price === 0 && !row.text('fee')
 }
 
-/** A donor may stand among the bookings, with empty counts. */
+/** A donation may be listed among the bookings, with no ticket counts. */
 export function isOnlyExtras(row: TicketAmountRow): boolean {
   const [total, ...extras] = [row.text('total'), ...row.all('fee')].map(cell =>
     minorIn(cell ?? '', currencyOf(row)),
@@ -252,12 +258,12 @@ export function isOnlyExtras(row: TicketAmountRow): boolean {
   return isUncounted && Boolean(total) && total === sum(extras.map(extra => extra ?? 0))
 }
 
-/** Whether a row says what its tickets cost, and not only what was paid. */
+/** Whether a row gives the cost of its tickets, rather than just the amount paid. */
 export const hasOwnPrice = (row: TicketAmountRow, currency: string): boolean =>
   (['price', 'total', 'outstanding'] as const).some(field => row.text(field)) ||
   partyPricesOf(row, currency) !== undefined
 
-/** Nothing to pay is no price, and nor is nothing paid of a reservation. A comp needs none. */
+/** A zero balance is not a price, and neither is a zero payment on a reservation. Comps need no price. */
 export function lacksPrice(
   row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },
@@ -266,18 +272,18 @@ export function lacksPrice(
   if (minor > 0 || row.text('price') || partyPricesOf(row, currency)) return false
   if (!isUnpaid) return !row.text('total') && !row.text('paidSum')
   const name = row.text('priceName') ?? ''
-  // A reservation's sum may be 0 because nothing is paid yet.
+  // A reservation's total may be 0 because nothing has been paid yet.
   if (row.text('total')) return namesPaidPrice(name) && !row.text('discount')
   return !namesFreePrice(name) || row.party().length > 1
 }
 
-/** Whether the row has only its share of its order's sum. */
+/** Whether the row's amount is just its share of the order total. */
 export const hasOrderSum = (row: TicketAmountRow, { questions }: Reading): boolean =>
   questions.get('sum-of')?.answer === 'order' &&
   !row.has('price') &&
   (!row.has('order') || row.text('order') !== undefined)
 
-/** What was paid, with its heading, if that is more than the row's tickets and fees. */
+/** The amount paid, with its heading, if it exceeds the row's tickets and fees. */
 export function overpaidIn(
   row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },

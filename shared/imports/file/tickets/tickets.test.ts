@@ -33,11 +33,11 @@ it.each([
   ['F8 (wheelchair)', ['Stalls F 8']],
   ['Stalls A1-2, F4', ['Stalls A 1', 'Stalls A 2', 'Stalls F 4']],
   ['Stalls A1; Circle A2', ['Stalls A 1', 'Circle A 2']],
-])('finds the seats of “%s”', (cell, seats) => {
+])('finds the seats in “%s”', (cell, seats) => {
   expect(withSeat(cell)).toMatchObject({ seats, reasons: [] })
 })
 
-it('asks for a row that is unknown or in two sections, and notices a seat that became a date', () => {
+it('asks about a row that is unknown or in two sections, and detects a seat that was converted to a date', () => {
   expect(withSeat('A 2')).toMatchObject({ asked: { 'row:a': 'none' }, reasons: ['2 no-seat'] })
   expect(withSeat('A 2', { 'row:a': 'Circle/a' }).seats).toEqual(['Circle A 2'])
   expect(withSeat('Z 2', { 'row:z': 'Stalls/f' }).seats).toEqual(['Stalls F 2'])
@@ -47,7 +47,7 @@ it('asks for a row that is unknown or in two sections, and notices a seat that b
   expect(withSeat('03-Dec').reasons).toEqual(['2 seat-date'])
 })
 
-it('reads orders of many rows: a name under “Date”, articles, and cancelled and unpaid rows', () => {
+it('reads multi-row orders with a name under “Date”, merchandise, and cancelled and unpaid rows', () => {
   const at = 'The Salt Road,2027-03-27 19:30:00'
   const { entries, asked, reasons } = read([
     'Event slug,Order code,Status,Email,Order date,Date,Start date,Product,Variation,Price,State,Ticket secret,Seat ID,Seat zone,Seat row,Seat number,Invoice address name',
@@ -75,7 +75,7 @@ it('reads orders of many rows: a name under “Date”, articles, and cancelled 
   expect([asked['no-seat:programme'], reasons]).toEqual(['note', ['6 spoiled']])
 })
 
-it('shares the sum of a row among its tickets, less what was refunded', () => {
+it('splits a row’s total, less refunds, between its tickets', () => {
   const { entries } = read([
     'Order ID,Name,Event name,Event start,Tickets purchased,Order items,Total paid,Refunded amount,Order cancelled',
     '1,Nell,Loud Night,"Thu May 20, 2027 9:00 PM",3,3 x Standard,72.00,22.00,0',
@@ -90,7 +90,7 @@ it('shares the sum of a row among its tickets, less what was refunded', () => {
   ])
 })
 
-it('never guesses a performance, a state or a seller', () => {
+it('never guesses a performance, status or seller', () => {
   const nameless = ['Order #,Email,Barcode #,Status', '1,a@example.org,77001,n']
   expect(read(nameless)).toMatchObject({
     asked: { performance: 'none', 'status:n': 'open' },
@@ -109,7 +109,7 @@ it('never guesses a performance, a state or a seller', () => {
   ])
 })
 
-it('makes past performances as history, on the plan that has their seats or with a place for each ticket', () => {
+it('creates past performances as history, using the plan with their seats or one place per ticket', () => {
   const lines = [
     'Order,Event,Date,Seat,Quantity',
     '1,Old Play,2025-02-01 19:30,F1,1',
@@ -126,13 +126,13 @@ it('makes past performances as history, on the plan that has their seats or with
   expect([reasons, read(lines, { 'new-performances': 'make' }).reasons]).toEqual([['5 no-performance'], []])
 })
 
-it('takes a column of dates for the date, whatever its heading', () => {
+it('reads a column of dates as the date, whatever its heading', () => {
   expect(read(['Show,Performance,Seat,Price', 'Salt Road,28.03.2027 19:30,F1,20']).reasons).toEqual([
     '2 no-performance',
   ])
 })
 
-it('makes a reservation of what is outstanding, asks about a part, and reads a date of cancellation', () => {
+it('turns an unpaid row into a reservation, asks about a part payment, and reads a cancellation date', () => {
   const lines = [
     'Order,Event,Seats,Price,Amount paid,Outstanding,Date cancelled',
     'A,Salt Road,F1,12.50,12.50,0.00,',
@@ -147,7 +147,7 @@ it('makes a reservation of what is outstanding, asks about a part, and reads a d
   )
 })
 
-it('takes a row with a minus for a refund, also of a row above it', () => {
+it('treats a negative row as a refund, including of an earlier row', () => {
   const { entries } = read([
     'Order,Barcode,Event,Seat,Quantity,Price',
     'A,71,Salt Road,F1,1,18.00',
@@ -162,7 +162,7 @@ it('takes a row with a minus for a refund, also of a row above it', () => {
   ])
 })
 
-it('finds standing places by the name that the counter has for them', () => {
+it('finds standing places by the name used at the counter', () => {
   const areaOf = (name: string) =>
     read(['Order,Event,Area', `A,Late Club,${name}`]).entries[0]?.tickets[0]?.areaId
   expect(['Floor', 'Floor bench'].map(areaOf)).toEqual(['floor', 'benches'])
@@ -181,12 +181,12 @@ it.each([
   ['Resold', 'asked'],
   ['Refund pending', 'asked'],
   ['Refund declined', 'asked'],
-])('takes the state “%s” as %s', (status, state) => {
+])('reads the status “%s” as %s', (status, state) => {
   const { entries, asked } = read(['Event,Seat,Status', `Salt Road,F1,${status}`])
   expect(Object.values(asked).includes('open') ? 'asked' : entries[0]?.state).toBe(state)
 })
 
-it('refuses more seats than tickets', () => {
+it('rejects a row with more seats than tickets', () => {
   expect(read(['Event,Seat,Quantity', 'Salt Road,F1-3,2']).reasons).toEqual(['2 seat-count'])
 })
 
@@ -196,7 +196,7 @@ it('asks what an empty cell under “Paid” means', () => {
   expect(read(lines, { unticked: 'unpaid' }).entries.map(entry => entry.state)).toEqual(['paid', 'unpaid'])
 })
 
-it('asks whether a second standing row with the same barcode is a further ticket, and takes no Mrs for a title', () => {
+it('asks whether a second standing row with the same barcode is another ticket, and does not mistake Mrs for an event title', () => {
   const lines = ['Order,Title,Barcode,Event,Price', 'K1,Mrs,77,Loud Night,20', 'K1,Mrs,77,Loud Night,20']
   expect(read(lines).asked).toMatchObject({ 'same-code': 'open' })
   expect(read(lines, { 'same-code': 'each' }).entries).toMatchObject([
@@ -205,7 +205,7 @@ it('asks whether a second standing row with the same barcode is a further ticket
   ])
 })
 
-it('asks what a price is for where it grows with the seats, and gives a booking’s one barcode to its first ticket', () => {
+it('asks whether a price is per ticket if it grows with the seat count, and gives a booking’s only barcode to its first ticket', () => {
   const lines = [
     'Event,Seats,Price,Barcode',
     'Salt Road,F1-F4,88,77',
@@ -218,7 +218,7 @@ it('asks what a price is for where it grows with the seats, and gives a booking�
   expect(tickets.flatMap(ticket => ticket.code ?? [])).toEqual(['77'])
 })
 
-it('guesses no seat, no weekday and no place for what may be an article, and goes by a line’s total', () => {
+it('does not guess a seat, a weekday or a place for possible merchandise, and uses the line total', () => {
   const { reasons, asked, entries } = read([
     'Event,Date,Section,Seat,Type,Price,Line total',
     'Salt Road,Sat 27.03.2027 19:30,Stalls,F1,Adult,20,10',
@@ -230,13 +230,13 @@ it('guesses no seat, no weekday and no place for what may be an article, and goe
   expect([asked['no-seat:cushion'], entries[0]?.tickets[0]?.priceMinor]).toEqual(['open', 10_00])
 })
 
-it('takes a part payment of a reservation for its deposit', () => {
+it('treats a part payment on a reservation as its deposit', () => {
   const lines = ['Order,Event,Price,Amount paid,Status', ...Array(2).fill('K1,Loud Night,20,5,Reserved')]
   expect(read(lines).asked).toMatchObject({ 'part-paid': 'unpaid' })
   expect(read(lines).entries[0]?.order.paidMinor).toBe(10_00)
 })
 
-it('reads a booking sheet with a count for each price, days without a year, and a bare total', () => {
+it('reads a booking sheet with a count per price, dates without a year, and an unlabelled total', () => {
   const { entries, reasons, asked } = read([
     'Name,Show,Date,Adults,Children,Total',
     'Al Fry,Loud Night,Thu 20 May,2,1,45',
@@ -251,7 +251,7 @@ it('reads a booking sheet with a count for each price, days without a year, and 
   expect([reasons, asked.sums]).toEqual([['4 no-year'], undefined])
 })
 
-it('parts two barcodes at a space, and reads a face value as the price', () => {
+it('splits two barcodes at a space, and reads a face value as the price', () => {
   const { entries, asked } = read([
     'Event,Qty,Barcode,Face value,Total paid',
     'Loud Night,2,MB800007 MB800008,20,10',
@@ -262,7 +262,7 @@ it('parts two barcodes at a space, and reads a face value as the price', () => {
   ])
 })
 
-it('takes a first and a last seat', () => {
+it('reads a range from first-seat and last-seat columns', () => {
   const lines = [
     'Agent ref,Event,Row,First seat,Last seat,Qty,Face value',
     'T1,Gala,F,1,3,3,20',
@@ -286,7 +286,7 @@ it.each([
   expect(Object.values(asked).includes('open') ? 'open' : entries[0]?.state).toBe(state)
 })
 
-it('asks whether a discount is off the price, and counts the tickets of “2 x Adult, 1 x Child”', () => {
+it('asks whether to deduct a discount from the price, and counts the tickets in “2 x Adult, 1 x Child”', () => {
   const lines = ['Event,Seat,Price,Discount,Total paid', 'Salt Road,F1,20,5,16']
   expect(read(lines).asked).toMatchObject({ discounted: 'open' })
   expect(read(lines, { discounted: 'less' }).entries).toMatchObject([
@@ -297,7 +297,7 @@ it('asks whether a discount is off the price, and counts the tickets of “2 x A
   ).toHaveLength(3)
 })
 
-it('takes a total of the valid rows as right, and a performance’s column of dates without a year', () => {
+it('accepts a total of only the valid rows, and performance dates without a year', () => {
   const lines = [
     'Show,Performance,Seat,Price,Status',
     'Salt Road,Sat 27 Mar 7.30pm,F1,20,paid',
@@ -323,7 +323,7 @@ it.each([
   ['Confirmed', 'Invoice', '', 'asked'],
   ['', 'Promised by Pat', '', 'asked'],
   ['Confirmed', 'Cheque to follow', '', 'asked'],
-])('takes the state “%s” with the payment “%s” and the note “%s” for %s', (status, by, note, state) => {
+])('reads the status “%s” with the payment “%s” and the note “%s” as %s', (status, by, note, state) => {
   const { entries, asked } = read([
     'Order,Event,Seat,Price,Status,Payment method,Notes',
     `1,Gala,F1,20,${status},${by},${note}`,
@@ -331,7 +331,7 @@ it.each([
   expect(Object.keys(asked).some(key => key.startsWith('status')) ? 'asked' : entries[0]?.state).toBe(state)
 })
 
-it('leaves a booking fee out of the tickets’ prices, however many a row has', () => {
+it('excludes a booking fee from ticket prices, however many tickets the row has', () => {
   const { entries } = read([
     'Order,Event,Seats,Price,Booking fee,Total',
     '1,Gala,F1-2,20,1.50,41.50',
@@ -340,13 +340,13 @@ it('leaves a booking fee out of the tickets’ prices, however many a row has', 
   expect(entries.flatMap(({ tickets }) => tickets.map(ticket => ticket.priceMinor))).toEqual([20_00, 20_00, 20_00])
 })
 
-it('knows a door list for a list of tickets', () => {
+it('recognises a door list as a ticket list', () => {
   expect(
     kindOf(openTable(strToU8('Gala\nName,Phone,Seats,Adults,Total\nRita Ash,030 5551,F1-2,2,40\n'))),
   ).toBe('tickets')
 })
 
-it('takes a comp with a face value for free, and a fee under “Item” for no ticket', () => {
+it('treats a comp with a face value as free, and does not mistake a fee under “Item” for a ticket', () => {
   const { entries } = read([
     'Order,Event,Item,Price,Payment',
     '1,Loud Night,Adult,16,Comp',
@@ -356,7 +356,7 @@ it('takes a comp with a face value for free, and a fee under “Item” for no t
   expect(entries.map(({ tickets }) => tickets[0]?.priceMinor)).toEqual([0, 16_00])
 })
 
-it('asks about a cancellation that stands in a name or a note, and wants the year of a day that the venue lacks', () => {
+it('asks about a cancellation mentioned in a name or note, and requires a year for a date with no performance', () => {
   const { asked, reasons } = read([
     'Name,Event,Date,Seat,Price,Notes',
     'Uma Day (cancelled),Gala,30 Apr,F1,20,',

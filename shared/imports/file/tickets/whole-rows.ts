@@ -8,8 +8,8 @@ const namedRows =
   /^(?:(.*?),? )??(?:(?:whole|all of|ganze) )?(?:rows?|reihen?) (\p{L}{1,2}(?:(?: ?[-–,&+] ?| and | und | to )\p{L}{1,2})*)$/iu
 
 /**
- * The seats of a cell such as `Stalls Rows G-H`. Undefined for any other cell.
- * @throws Rejection unless the row has a ticket for each of them, or only wishes for one row
+ * The seats in a cell such as `Stalls Rows G-H`, or undefined for any other cell.
+ * @throws Rejection unless there is one ticket per seat, or the cell is just a request for one row
  */
 export function wholeRowsIn(
   row: Row<'tickets'>,
@@ -38,11 +38,11 @@ export function wholeRowsIn(
             .flatMap(row => row.seats.map(seat => ({ area: name, row: row.label, seat: seat.label })))
     })
   const [seats, other] = inEach.filter(seats => seats.length > 0)
-  // A row's label beside an empty seat may only be a wish.
+  // A row label with an empty seat cell may just be a request.
   if (!inSeat && (other || row.tickets() !== seats?.length || !seats)) return undefined
   if (!seats || other) throw new Rejection('no-seat', cell)
   if (!row.tickets()) throw new Rejection('how-many', cell)
-  // Fewer tickets than one row has seats only wish for that row.
+  // With fewer tickets than the row has seats, this is just a request for that row.
   if (
     Number(row.tickets()) < seats.length &&
     /^\p{L}{1,2}$/u.test(labels) &&

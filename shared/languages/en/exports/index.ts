@@ -112,9 +112,9 @@ export const exportText = {
     selfService: 'Self-service',
     waitingList: 'Waiting list',
     guestList: 'Guest list',
-    /** The type of a performance whose file names none. */
+    /** The default type for an imported performance. */
     usualType: 'Event',
-    /** Stands for the seller of what the venue’s earlier system sold. */
+    /** The seller name for sales made in the venue’s previous system. */
     soldBefore: 'Sold before',
   },
 }

@@ -130,7 +130,7 @@ export const tables = {
     door: 'Door',
     usher: 'Usher',
   },
-  /** By the id that a report's row has for other programs. */
+  /** Keyed by the machine-readable id in a report row. */
   values: {
     'in-twice': 'In twice',
     'ticket-refunded': 'Ticket refunded or cancelled',
@@ -186,17 +186,17 @@ export const tables = {
     withdrawn: 'withdrawn',
     Other: 'Other',
   } as Record<string, string>,
-  /** From Monday, which is 1 in the reports. */
+  /** Starts with Monday, which is 1 in the reports. */
   weekdays: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
   total: 'Total',
   fileName: 'report',
   fileOfAll: 'all-until',
   stamp: (read: string) => `As of ${read}`,
-  /** How a sheet and a CSV file write a day. */
+  /** The date format in sheets and CSV files. */
   dayPattern: 'yyyy-mm-dd',
 }
 
-/** A report's filters, as the file's name and the sheet's caption give them. */
+/** A report's filters, as shown in the file name and the sheet's caption. */
 export const filters = {
   asItStands: 'As it stands now',
   narrowed: {

@@ -7,7 +7,10 @@ const visitorsAbout =
 const takenAbout =
   'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
 
-/** What each report is called. `about` says what its amounts include and on which day they count. A `sheet` name has at most 27 characters. */
+/**
+ * The title of each report. `about` explains what its amounts include and which day they are attributed to. A `sheet`
+ * name has at most 27 characters.
+ */
 export const reportTitles = {
   overview: {
     sheet: 'Overview',

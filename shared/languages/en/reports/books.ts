@@ -4,7 +4,7 @@ import { visitorsText } from './visitors'
 /** The words in the reports' tables on screen. To reword one that comes from the exports, override it here. */
 export const booksText = {
   ...tables,
-  /** By heading, or by what a column `means`. */
+  /** Keyed by a column's heading or its `means` value. */
   meanings: {
     ...visitorsText.meanings,
     potential:

@@ -2,7 +2,7 @@ import { drawerPaperText } from '../drawers/papers'
 import { bookings } from '../exports/bookings'
 import { count, counted, listOf } from '../format'
 
-/** What a finding is about. `sum` has no sign: `isLess` says that something is missing. */
+/** The subject of a finding. `sum` is unsigned, and `isLess` indicates a shortfall. */
 export interface DayFinding {
   of: string
   sum: string
@@ -13,7 +13,7 @@ export interface DayFinding {
 const shortOrOver = ({ sum, isLess }: DayFinding) => `${sum} ${isLess ? 'short' : 'over'}`
 const finding = (says: (about: DayFinding) => string, next: string) => ({ says, next })
 
-/** The page of the day. */
+/** Text for the daily reconciliation page. */
 export const dayPageText = {
   title: 'Was the day right?',
   about: 'All shifts of one business day, compared with its orders.',
@@ -209,7 +209,7 @@ export const dayPageText = {
   },
 }
 
-/** The booking lines, on screens and in the accountant's file. */
+/** Text for journal entries, on screen and in the accounting export. */
 export const accountsText = {
   accounts: bookings.accounts,
   movements: drawerPaperText.movements,

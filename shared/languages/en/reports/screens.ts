@@ -53,7 +53,7 @@ export const reportsText = {
     corrections: 'Refunds and comps',
     abandoned: 'Abandoned baskets',
   },
-  /** What else people call a report when they look for it. */
+  /** Alternative names that people may search for. */
   alsoCalled: {
     production: 'how is it selling',
     overview: 'dashboard revenue target budget money received',
@@ -161,7 +161,7 @@ export const reportsText = {
     chart: 'Chart as PNG',
     page: 'Page as PDF',
     print: 'Print…',
-    /** In a browser, whose own dialog does both. */
+    /** `printOrKeep` is for browsers, whose print dialog can also save a PDF. */
     failed: 'The file could not be made.',
     makingPdf: 'Making the PDF…',
     printOrKeep: 'Print, or save as PDF…',

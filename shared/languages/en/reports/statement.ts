@@ -1,6 +1,6 @@
 import { count, counted, isOne } from '../format'
 
-/** The promoter's statement, on the screen and on paper. */
+/** The promoter's statement, on screen and in print. */
 export const statementText = {
   title: 'Promoter’s statement',
   print: 'Print',

@@ -2,7 +2,6 @@ import { seededRandom } from '../../electron/services/demo/venue/random'
 import type { InjectedBug } from './faults'
 import { drawWalk } from './habits'
 import { inWords, type MonkeyInput } from './press'
-import { shorten } from './shorten'
 import { prepareVenue, type VenueOptions } from './venue'
 import type { Broken } from './walk'
 
@@ -80,4 +79,28 @@ export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
   } finally {
     await venue.remove()
   }
+}
+
+/**
+ * Shrinks a list for as long as it still reproduces the bug, stopping at `isOver` because each attempt takes seconds on a
+ * real till. Bugs are usually near the end, so it tries suffixes first and then removes chunks, longest first.
+ */
+async function shorten<Item>(
+  list: readonly Item[],
+  stillDoesIt: (shorter: readonly Item[]) => Promise<boolean>,
+  isOver: () => boolean,
+): Promise<readonly Item[]> {
+  let shortest = list
+  for (let length = 1; length < shortest.length && !isOver(); length *= 2) {
+    const tail = shortest.slice(-length)
+    if (await stillDoesIt(tail)) shortest = tail
+  }
+  for (let part = Math.floor(shortest.length / 2); part >= 1; part = Math.floor(part / 2)) {
+    for (let from = 0; from < shortest.length && shortest.length > 1 && !isOver(); ) {
+      const without = shortest.toSpliced(from, part)
+      if (without.length > 0 && (await stillDoesIt(without))) shortest = without
+      else from += part
+    }
+  }
+  return shortest
 }

@@ -13,8 +13,26 @@ import { floatingLook } from '../ui/floating-look'
 import { appText } from '../ui/text'
 import { type ClusterState, useClusterState } from './cluster-state'
 import { NodesPanel } from './nodes-panel'
-import { ReadyFooter } from './ready-footer'
-import { WellPanel } from './well-panel'
+import { loadedLater, Nothing } from '../ui/loaded-later'
+import { useTimeZone } from '../stores/terminal'
+import { clockTime } from '../ui/dates'
+
+
+const ReadyButton = loadedLater(
+  'ReadyButton',
+  () => import('../features/cluster/readiness/ready-button'),
+  Nothing,
+)
+
+/** Offers managers and admins the readiness check before the doors open. */
+function ReadyFooter() {
+  if (!mayCall('manager', useUser()?.role)) return null
+  return (
+    <div className="flex min-h-14 items-center justify-end border-line border-t px-4">
+      <ReadyButton />
+    </div>
+  )
+}
 
 const stopped = { tone: 'danger', box: 'border-danger-fill bg-danger-fill text-on-accent' } as const
 
@@ -98,4 +116,24 @@ export function StatusChip() {
 function stateText({ is }: ClusterState): string {
   if (is === 'disconnected') return appText.chip.disconnected
   return is === 'unknown' ? '…' : appText.phase[is]
+}
+
+/** The till's state, in wording suitable for cashiers. */
+function WellPanel({ state, isWarned }: { state: ClusterState; isWarned: boolean }) {
+  const timeZone = useTimeZone()
+  const syncedAt = 'status' in state ? state.status.syncedAt : undefined
+  const text = appText.well
+  return (
+    <>
+      <Popover.Title className="border-line border-b px-4 py-3 text-panel">{text.title}</Popover.Title>
+      <p className="px-4 py-3">
+        {state.is !== 'selling' ? text.stopped : isWarned ? text.warned : text.well}
+        {syncedAt && (
+          <span className="block pt-1 text-ink-faint text-meta">
+            {appText.nodes.synced} {clockTime(syncedAt, timeZone)}
+          </span>
+        )}
+      </p>
+    </>
+  )
 }

@@ -10,7 +10,9 @@ import { statesOf } from '../../terminal/states'
 import { floors, type Services } from '../capabilities'
 import { joinCluster, type TerminalOptions } from './join-cluster'
 import type { KeptOfflineServices } from './keep-offline-services'
-import { openSites } from './open-sites'
+import { type ServerSettings } from '#shared/api/venue-server'
+import { type Site } from '../../services/api/server'
+import { type AppOptions } from './options'
 import { moveIn, shareVenue } from './shared-home'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
@@ -72,4 +74,20 @@ export async function startTerminal(
 
 async function showRecoveries({ isUnderWay }: Recovery, { status, signal }: TerminalOptions): Promise<void> {
   for await (const is of statesOf(isUnderWay, signal)) status.recovering(is)
+}
+
+/**
+ * All sites on the venue's server, in the order in which they are matched against a path. Nothing else is reachable
+ * through the server.
+ */
+async function openSites(
+  settings: ServerSettings,
+  services: Services,
+  { files, log }: AppOptions,
+): Promise<Site[]> {
+  const sites: Site[] = [(await import('../web/unsubscribe-site')).unsubscribeSite(services)]
+  if (settings.servesApi) sites.push((await import('../web/api')).openApiSite(services, log))
+  if (settings.servesWindow && files)
+    sites.push((await import('../web/window-site')).windowSite(services, files, log))
+  return sites
 }

@@ -11,7 +11,7 @@ import { type CashFigure, cashFigures } from './drawers'
 import type { EntryTime } from './entries'
 import { dayName, figuresOf } from './figures'
 import { checks, reported, type Scope } from './reported'
-import { withRuns } from './runs'
+import { addTo, type ReportedFigures } from './reported'
 import { statementFigures } from './statements'
 import { storedAt } from './stored'
 import { taxFigures } from './tax'
@@ -135,4 +135,21 @@ async function causesAmong(
   const half = orders.length >> 1
   const first = await causesAmong(orders.slice(0, half), most, showsIt)
   return [...first, ...(await causesAmong(orders.slice(half), most - first.length, showsIt))]
+}
+
+/**
+ * The report check's figures, plus per-production totals of the figures for individual dates.
+ * @param productionIds by event; an event without one counts as its own production
+ */
+function withRuns(figures: ReportedFigures, productionIds: ReadonlyMap<string, string | undefined>): ReportedFigures {
+  const all = new Map(figures)
+  for (const [name, amount] of figures) {
+    const [report, row = '', column = ''] = name.split('\t')
+    const [eventId = ''] = row.split(':')
+    const production = productionIds.get(eventId) ?? eventId
+    if (report === 'by-event') addTo(all, 'by-production', production, { [column]: amount })
+    if (report === 'by-ticket-type')
+      addTo(all, 'tickets-by-production', `${production} ${row.slice(eventId.length)}`, { [column]: amount })
+  }
+  return all
 }

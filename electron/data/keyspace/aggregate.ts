@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { decodeIdPart, encodeIdPart } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { KeyValue } from '../../cluster/etcd/model'
-import { parseWithOthers } from './others'
 import type { AnyTraits, AggregateTraits } from './traits'
 
 export type DecodeProblem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
@@ -147,4 +146,37 @@ function decodeText<S extends z.ZodType>(
   if (v > version) return { ok: false, problem: 'newer-version', detail: `v: ${v}` }
   const issue = parsed.error.issues[0]
   return { ok: false, problem: 'wrong-shape', detail: `${issue?.path.join('.')}: ${issue?.message}` }
+}
+
+type Issue = z.core.$ZodIssue
+type Path = readonly PropertyKey[]
+
+/**
+ * Parses a value in which a later release used a new enum member, such as a state or a payment method. Each unknown
+ * member becomes `other`, so later releases may only extend enums that include `other`. Mutates `json`.
+ * @returns undefined if the value still fails validation
+ */
+function parseWithOthers<S extends z.ZodType>(
+  schema: S,
+  json: object,
+  issues: readonly Issue[],
+): z.output<S> | undefined {
+  const replaced = unknownWords(issues, []).filter(path => replaceWord(json, path))
+  if (replaced.length === 0) return undefined
+  const parsed = schema.safeParse(json)
+  return parsed.success ? parsed.data : parseWithOthers(schema, json, parsed.error.issues)
+}
+
+function unknownWords(issues: readonly Issue[], within: Path): Path[] {
+  return issues.flatMap(issue => {
+    const path = [...within, ...issue.path]
+    if (issue.code === 'invalid_value') return [path]
+    return issue.code === 'invalid_union' ? [path, ...unknownWords(issue.errors.flat(), path)] : []
+  })
+}
+
+function replaceWord(json: object, [field = '', ...deeper]: Path): boolean {
+  const found: unknown = Reflect.get(json, field)
+  if (deeper.length > 0) return found instanceof Object && replaceWord(found, deeper)
+  return typeof found === 'string' && found !== 'other' && Reflect.set(json, field, 'other')
 }

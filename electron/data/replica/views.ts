@@ -2,13 +2,41 @@ import type { EventSummary, Inventory, InventoryChange } from '#shared/events/co
 import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
 import type { Venue } from '#shared/halls/venue'
-import { isOnlyAccessLeft } from './access-left'
+import { isSoldBy } from '#shared/events/sold-by'
+import { isForAnybody } from '#shared/halls/seating-blocks'
+import { type Seat, type Section } from '#shared/halls/venue'
+import { slotState } from '#shared/selling/occupancy'
 import { notOffered } from './not-offered'
 import { holderOf } from './packed-claims'
 import { planOf, stagesOf } from './seating'
 import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
 import type { EventInventory, ReplicaState, Touched } from './state'
 import { settingOf } from './venue-settings'
+
+const bySection = new WeakMap<Section, Seat[]>()
+
+function accessSeats(section: Section): Seat[] {
+  const seats =
+    bySection.get(section) ?? section.rows.flatMap(row => row.seats.filter(seat => !isForAnybody(seat.kind)))
+  bySection.set(section, seats)
+  return seats
+}
+
+/** Whether the `left` remaining places of an event are all wheelchair places and companion seats. */
+function isOnlyAccessLeft({ areas, ticketTypes }: EventInventory, left: number): boolean {
+  let all = 0
+  for (const { section } of areas.values()) all += section ? accessSeats(section).length : 0
+  if (left === 0 || left > all) return false
+  const types = [...ticketTypes.values()]
+  const free = [...areas.values()].flatMap(kept =>
+    (kept.section ? accessSeats(kept.section) : []).filter(
+      ({ slot, zone }) =>
+        shownState(kept, slot) === slotState.free &&
+        types.some(({ value }) => kept.area && isSoldBy(value, { area: kept.area.value, zone })),
+    ),
+  )
+  return free.length >= left
+}
 
 /** The event, or undefined if it should not be listed at `nowMs` (draft, archived, long past or unreadable). */
 export function listedEvent(inventory: EventInventory | undefined, nowMs: number): Event | undefined {

@@ -4,7 +4,9 @@ import { platform } from '../../platform/os'
 import { applicationName } from './dialogs'
 import { keepDrawn } from './drawing'
 import { icon } from './icon'
-import { letPageLeave } from './leaving'
+import { setTimeout as delay } from 'node:timers/promises'
+import { leavingMs } from '#shared/base/leaving'
+import { isEnding } from './ending'
 import { offerEditing } from './menu'
 import { askAboutUnsaved } from './unsaved'
 import { nextPlace, rememberPlace, SMALLEST } from './window-place'
@@ -65,4 +67,24 @@ export function openWindow(
   }
   keepDrawn(window, url, show, giveUp, log)
   return window
+}
+
+/**
+ * Lets the page park its basket before the window closes. The page alone cannot distinguish closing from a reload.
+ * @param isDecided whether the user has chosen to discard unsaved changes. Until then, a page with unsaved changes keeps
+ * its basket
+ */
+function letPageLeave(window: BrowserWindow, isDecided: () => boolean): void {
+  let hasLeft = false
+  window.on('close', async event => {
+    if (event.defaultPrevented || hasLeft || isEnding()) return
+    event.preventDefault()
+    const left = window.webContents
+      .executeJavaScript(`window.beforeClosing?.(${isDecided()})`)
+      .catch(() => {})
+    await Promise.race([left, delay(leavingMs)])
+    hasLeft = true
+    if (!window.isDestroyed()) window.close()
+    hasLeft = false
+  })
 }

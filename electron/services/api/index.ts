@@ -3,7 +3,9 @@ import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { SellingService } from '../selling'
 import type { SettingsService } from '../settings'
-import { eventLink } from './event-link'
+import { type ServerState } from '#shared/api/server-contract'
+import { eventPath } from '#shared/audience/links'
+import { publicLink, type ReplicaState } from '../../data/replica'
 import { createApiKeys } from './keys'
 import { keepVenueServer, type OpenSites } from './server'
 
@@ -24,3 +26,14 @@ export const apiCapability = capability({
     },
   }),
 })
+
+/** The link that staff give to customers. Undefined if this till has no address for the kiosk. */
+function eventLink(
+  state: ReplicaState,
+  { settings, addresses }: ServerState,
+  eventId: string,
+): string | undefined {
+  const path = eventPath(eventId)
+  const own = settings?.servesWindow ? addresses[0] : undefined
+  return publicLink(state, path) ?? (own && own + path)
+}

@@ -14,7 +14,11 @@ import type { Uses } from '../../terminal/uses'
 import { orderKey } from '../orders'
 import type { Approved, SellingService } from '../selling'
 import type { SettingsService } from '../settings'
-import { owedBy } from './owed'
+import { type Unfinished } from '#shared/api/keys-contract'
+import { dueFromShops } from '#shared/orders/shop-money'
+import { sum } from '#shared/orders/worth'
+import { type Connection } from '../../cluster/etcd/model'
+import { allOrders } from '../orders'
 import { followReservations } from './reservations'
 
 export type ApiKeys = Service<'apiKeys', ProcedureName<'apiKeys'>, Omit<Approved, 'approvedBy'>>
@@ -170,4 +174,14 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
         await selling.baskets.free(by, { terminalId, basketId }).catch(unlessRefused)
     },
   }
+}
+
+/** The refunds that a key's shop has yet to pay. They are not indexed, so all orders are scanned. */
+async function owedBy(connection: Connection, { name }: ApiKey): Promise<Unfinished['owed']> {
+  const amounts = new Map<string, number[]>()
+  for await (const { order } of allOrders(connection, { where: kv => kv.value.includes('"due"') }))
+    for (const { shop, refund } of dueFromShops(order))
+      if (shop === name)
+        amounts.set(order.currency, [...(amounts.get(order.currency) ?? []), refund.amountMinor])
+  return [...amounts].map(([currency, all]) => ({ currency, refunds: all.length, amountMinor: sum(all) }))
 }

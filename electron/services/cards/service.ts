@@ -22,7 +22,6 @@ import { type CardJournalEntry, isOwed, openCardJournal } from './journal'
 import { recordsWithThisDevice, unconfirmedIn } from './last-steps'
 import { moneyBackIn, paysBack } from './money-back'
 import { createOwing } from './owing'
-import { createReceipts } from './receipts'
 import { createTasks } from './tasks'
 import { zvtDriver } from './zvt'
 
@@ -190,6 +189,25 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
       closing.abort()
       await tasks.idle()
       await journal.close()
+    },
+  }
+}
+
+/** Prints a card terminal's receipts, and keeps any that failed to print until the till shuts down. */
+function createReceipts(print: (lines: readonly string[]) => Promise<boolean>, onChange: () => void) {
+  const unprinted: (readonly string[])[] = []
+  async function add(lines: readonly string[]) {
+    if (await print(lines).catch(() => false)) return
+    unprinted.push(lines)
+    onChange()
+  }
+  return {
+    add: (lines: readonly string[]) => void add(lines),
+    unprinted: () => unprinted.length,
+    async again() {
+      const all = unprinted.splice(0)
+      onChange()
+      await Promise.all(all.map(add))
     },
   }
 }

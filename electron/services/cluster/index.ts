@@ -8,7 +8,8 @@ import { statesOf } from '../../terminal/states'
 import type { Backups, Recovery } from '../backups'
 import { dataErrorsIn } from './data-errors'
 import { createIntegrityCheck } from './integrity-check'
-import { keepWhole } from './keep-whole'
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
+import { type Uses } from '../../terminal/uses'
 import { queryKeyspace } from './query-keyspace'
 import { type ReadinessDependencies, checkReadiness } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
@@ -95,3 +96,24 @@ export const clusterCapability = capability({
     }
   },
 })
+
+/**
+ * Replaces nodes that lost their data, and cleans up after an interrupted cluster resize. Runs at start-up and whenever a
+ * node loses its data.
+ * @param options.isNeeded whether a node has lost its data
+ */
+function keepWhole(
+  options: Uses<'clock' | 'log'> & { clearLeftovers(): Promise<void>; isNeeded(): boolean },
+): BackgroundJob {
+  let isDue = true
+  return backgroundJob(options, {
+    name: 'keep-whole',
+    does: 'repair the cluster',
+    everyMs: 2_000,
+    atOnce: true,
+    async work() {
+      if (isDue || options.isNeeded()) await options.clearLeftovers()
+      isDue = false
+    },
+  })
+}

@@ -8,7 +8,11 @@ import { takeTurn } from '../../terminal/cluster-turn'
 import { type RecordsLater, recordLater } from '../../terminal/record-later'
 import { problemSentence } from './problem-sentence'
 import type { ClusterTaskRunner, WorkOptions } from './work'
-import { workOf } from './works'
+import { Refusal } from '#shared/contract/refusals'
+import { addMember, removeMember } from './members-elsewhere'
+import { withOwnNodes } from './own-nodes'
+import { isUpkeep, upkeep } from './upkeep'
+
 
 export interface TaskOptions extends WorkOptions, RecordsLater {
   terminalId: string
@@ -104,5 +108,24 @@ export function createTasks(options: TaskOptions): ClusterTasks {
         )
         .finally(() => record(username, state))
     },
+  }
+}
+
+/**
+ * Checks a task and returns its work, without starting it.
+ * @throws Refusal `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
+ */
+async function workOf(task: ClusterTask, options: WorkOptions): Promise<ClusterTaskRunner> {
+  if (isUpkeep(task)) return upkeep(task, options)
+  const { runBy } = options.home
+  // The list of these nodes is managed by the inviting till or the node agents.
+  if (runBy === 'inviting-till' || runBy === 'computers') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+  switch (task.task) {
+    case 'add-member':
+      return addMember(task, options)
+    case 'remove-member':
+      return removeMember(task, options)
+    default:
+      return withOwnNodes(task, options)
   }
 }

@@ -10,7 +10,9 @@ import type { Uses } from '../../terminal/uses'
 import type { Orders } from '../orders'
 import type { DoneStep } from '../selling'
 import { byCode, byName } from './comers'
-import { readEarlierExceptions } from './earlier-nights'
+import { allUnder } from '../../cluster/etcd/all-under'
+import { type DoorList, type ListedEntry } from './list'
+import { exceptionsAmong } from './views'
 import type { ScanRequest } from './judge'
 import { readNoShows } from './no-shows'
 import type { Door } from './offline-service'
@@ -123,4 +125,21 @@ export async function scanForProgram(
     byCode(list, [code], request.eventId),
   )
   return verdict
+}
+
+/** The door exceptions from the dates that a performance was postponed from. No door list tracks those dates any more. */
+async function readEarlierExceptions(
+  { connection, replica, orders }: Uses<'connection' | 'replica'> & { orders: Orders },
+  list: DoorList,
+  eventId: string,
+): Promise<DoorException[]> {
+  const event = replica.state.inventories.get(eventId)?.event?.value
+  if (!event || !(event.postponement || event.rescheduled)) return []
+  const entries = new Map<string, ListedEntry>()
+  for (const kv of await allUnder(connection, keyspace.entry.prefix(eventId)))
+    if (!list.isEntryOf(kv.key, event)) list.takeEntry(kv, entries)
+  const nameless = exceptionsAmong(list, entries, new Map(), { isCalledOff: true })
+  const parties = await orders.partiesAt(eventId, new Set(nameless.map(({ orderId }) => orderId)))
+  const listed = new Map(parties.map(({ order, name }) => [order.orderId, listedOrder(order, name)]))
+  return exceptionsAmong(list, entries, listed, { isCalledOff: true })
 }

@@ -5,8 +5,69 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace, type LogQuestion, logsSince } from '../../data/keyspace'
 import { isNewer } from '../../platform/installation/versions'
 import type { Uses } from '../../terminal/uses'
-import { askTills } from './ask-tills'
-import { ownLines } from './own-lines'
+import { newId } from '#shared/base/ids'
+import { type LogFilter, type LogLine } from '#shared/logs/log-lines'
+import { gather } from '../../checks/audit/gather'
+import { ClusterFailure } from '../../cluster/etcd/model'
+import { createReadStream } from 'node:fs'
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { logLevel } from '#shared/logs/log-lines'
+import { sharedLine } from './shared-line'
+
+
+/** The current file and the previous one: 5 to 10 MiB, which a till can read in time to respond. */
+const filesAtMost = 2
+
+const byNumber = new Intl.Collator('en', { numeric: true }).compare
+const rankOf = (level: LogLine['level']) => logLevel.options.indexOf(level)
+
+/** The newest matching lines of this till's log, oldest first. Reads in chunks to avoid blocking the counter. */
+async function ownLines(folder: string, filter: LogFilter): Promise<LogLine[]> {
+  const words = filter.text.toLowerCase().split(/\s+/)
+  const matches = ({ level, action, message, detail }: LogLine) => {
+    const said = `${action} ${message} ${detail}`.toLowerCase()
+    return rankOf(level) >= rankOf(filter.level) && words.every(word => said.includes(word))
+  }
+  const names = (await readdir(folder).catch(() => [])).filter(name => /^box-office\.\d+\.log$/.test(name))
+  const found: LogLine[] = []
+  for (const name of names.sort(byNumber).slice(-filesAtMost))
+    for await (const text of createInterface({ input: createReadStream(join(folder, name)) })) {
+      const line = sharedLine(text)
+      if (line && matches(line) && found.push(line) > logLinesAtMost) found.shift()
+    }
+  return found
+}
+
+/** The request and its responses expire after this time if the requesting till crashes. */
+const leaseTtlSeconds = 30
+
+/**
+ * Requests log lines from the `awaited` tills. The request and responses are deleted before this returns.
+ * @returns the lines from each till that responded; empty if the request cannot be written to the cluster
+ */
+async function askTills(
+  { connection, terminalId, log }: Uses<'connection' | 'terminalId' | 'log'>,
+  filter: LogFilter,
+  awaited: readonly string[],
+): Promise<Map<string, { lines: LogLine[] }>> {
+  if (awaited.length === 0) return new Map()
+  const { logQuestion, logAnswer } = keyspace
+  const questionId = newId()
+  const question = logQuestion.encode({ questionId, askedBy: terminalId, filter })
+  try {
+    const leaseId = await connection.leases.grant(leaseTtlSeconds)
+    await connection.txn({ compare: [], success: [put(logQuestion.key(questionId), question, { leaseId })] })
+    const answers = await gather({ connection, log }, logAnswer, questionId, awaited)
+    // If this fails, the lease expires anyway.
+    await connection.leases.revoke(leaseId).catch(() => {})
+    return answers
+  } catch (error) {
+    if (!(error instanceof ClusterFailure)) throw error
+    return new Map()
+  }
+}
 
 /** Shows the logs of all tills and responds to other tills' log requests. Nothing is read or written until logs are requested. */
 export interface Logs extends Service<'logs'> {

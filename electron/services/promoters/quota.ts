@@ -15,7 +15,8 @@ import { isUnanswered } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
 import { outcomeOf, readOrders } from '../orders'
 import type { Unattended } from '../selling'
-import { putBack } from './put-back'
+import { type Actor } from '../../terminal/audit-log'
+
 
 export interface QuotaOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
   unattended(): Promise<Unattended>
@@ -151,4 +152,19 @@ function requirePrice(
   const { priceMinor: actualMinor } = found(price, 'price', seen.priceType)
   if (actualMinor !== seen.priceMinor)
     throw new Refusal('PRICE_CHANGED', { expectedMinor: seen.priceMinor, actualMinor, currency })
+}
+
+/**
+ * Cleans up a failed sale from the quota. Unless its order was created after all, the basket is released, which returns
+ * the places to the quota. The basket has the same id as the order.
+ * @throws ClusterFailure, in which case the caller must retry
+ */
+async function putBack({ auditLog, selling }: Unattended, by: Actor, orderId: string): Promise<void> {
+  // After these two calls, no delayed request can claim the places or create the order.
+  await auditLog.settled()
+  if ((await selling.settle(orderId))?.order.buyer === by.username) return
+  await selling.release(orderId).catch((error: unknown) => {
+    // Someone else has the basket now.
+    if (!isRefusal(error)) throw error
+  })
 }

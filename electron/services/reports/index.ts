@@ -9,11 +9,37 @@ import { letterheadOf } from '../paper'
 import type { SettingsService } from '../settings'
 import type { Pins } from '../users'
 import { createAccounts } from './accounts'
-import { requireNotInBooks } from './in-the-books'
+import { Refusal } from '#shared/contract/refusals'
+import { type Warehouse } from '../../data/warehouse'
+import { type Uses } from '../../terminal/uses'
+import { copyIsCurrent } from './copy-reached'
 import { createMonths } from './months'
 import { reportRoutes } from './routes'
 import { keepSummaries } from './summaries'
-import { createTargets } from './targets'
+import { type Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
+import { keyspace } from '../../data/keyspace'
+import { withChangedFields } from '../../terminal/changed-fields'
+import { type EditOptions, editRecord } from '../../terminal/edit-record'
+
+
+const kind = keyspace.config.targets
+const what = coded.thing.targets()
+
+/** The venue's monthly sales targets. */
+const createTargets = (options: EditOptions): Service<'reports', 'targets' | 'setTargets'> => ({
+  async targets() {
+    const kv = await options.connection.get(kind.key())
+    return { months: kv ? kind.read(kv).months : {} }
+  },
+  async setTargets(by, { seen, wanted }) {
+    await editRecord(options, { kind, key: kind.key(), by, what }, stored => {
+      const months = withChangedFields(what, { now: stored?.months ?? {}, seen, wanted })
+      if (!months) return { value: stored }
+      return { value: { ...stored, months }, action: 'targets-set', detail: { months } }
+    })
+  },
+})
 
 export { copyIsCurrent, copyReached } from './copy-reached'
 
@@ -55,3 +81,22 @@ export const reportsCapability = capability({
   backgroundJobs: ({ summaries }) => [summaries],
   routes: reportRoutes,
 })
+
+/**
+ * The accounts read an event's name, type and promoter from the event, so it cannot be deleted even if all its tickets
+ * were returned. Returned tickets have no claims, so they only appear in the reporting copy.
+ * @throws Refusal `EVENT_STAYS`, `REPORTS_NOT_READY`
+ */
+async function requireNotInBooks(
+  options: Uses<'connection' | 'replica'> & { warehouse: Warehouse },
+  eventId: string,
+): Promise<void> {
+  const { replica, warehouse } = options
+  const event = replica.state.inventories.get(eventId)?.event?.value
+  if (!event || event.status === 'draft' || event.cancellation || event.postponement) return
+  // An open copy is at most half a second behind.
+  if (warehouse.state().phase !== 'live') await copyIsCurrent(options)
+  const filter = { from: '1970-01-01', until: '2999-12-31', eventId, currency: event.currency }
+  const [page] = await warehouse.read([{ names: ['with-comps'], filter }])
+  if (page?.reports[0]?.rows.length) throw new Refusal('EVENT_STAYS', { name: event.name, hadSales: true })
+}

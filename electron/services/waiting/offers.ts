@@ -11,7 +11,8 @@ import { instantOf } from '../../platform/clock'
 import { slowestClockMs } from '../../terminal/venue-clock'
 import { isHoldGoing, wouldStayHeld } from '../house-seats'
 import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
-import { dropSpareEntries } from './doubles'
+import { editEntry } from './edit-list'
+import { hasOpenOffer, refused } from './parts'
 import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
 import { listedEvents, offerMinutesOf, type WaitingListDependencies, venueTimeNow } from './parts'
@@ -184,4 +185,28 @@ async function forgetEnded({ connection, replica: { state }, clock }: WaitingLis
     if (kv && keyspace.bypass.read(kv).until === until)
       await connection.txn({ compare: [unchanged(key, kv.modRevision)], success: [remove(key)] })
   }
+}
+
+/** An entry stays with its customer record after a merge, so one person may have two. The later one is redundant. */
+async function spareEntries(parts: WaitingListDependencies, eventId: string): Promise<WaitingListEntry[]> {
+  const entries = waitingListAt(parts.replica.state, eventId)
+  const people = await parts.customers.named(entries.map(({ username }) => username))
+  const personOf = ({ username }: WaitingListEntry) => people.get(username)?.username ?? username
+  const spare: WaitingListEntry[] = []
+  for (const person of new Set(entries.map(personOf))) {
+    const own = entries.filter(entry => personOf(entry) === person)
+    if (own.length < 2) continue
+    const offers = await Promise.all(own.map(entry => hasOpenOffer(parts, entry)))
+    spare.push(...own.filter(({ orderId }) => !orderId).slice(offers.includes(true) ? 0 : 1))
+  }
+  return spare
+}
+
+/** Leaves each person with one entry on an event's list. Existing offers are kept. */
+async function dropSpareEntries(parts: WaitingListDependencies, eventId: string): Promise<void> {
+  for (const spare of await spareEntries(parts, eventId))
+    await editEntry(parts, { username: parts.terminalId }, spare, async entry => {
+      if (!isDeepStrictEqual(entry, spare)) throw refused('changed')
+      return { action: 'wish-removed', detail: { turn: spare.turn } }
+    })
 }

@@ -3,7 +3,7 @@ import type { Interim } from '../contract'
 import { type PrintedNumbers, paperSeries } from '../paper-numbers'
 import type { Closing, ShiftReport } from '../report'
 import type { CashTotals, Shift } from '../shift'
-import { cardDaySections } from './card-days'
+import { type CardDay } from '../../cards/card-terminal'
 import { cashSections, countSections, otherCountSections } from './cash'
 import type { DrawerDocument, DocumentLine, DocumentSection, DocumentTexts } from './model'
 import {
@@ -16,6 +16,24 @@ import {
   ticketSections,
 } from './sales'
 import { fact, section, type DrawerDocumentWriter, writerOf } from './writer'
+
+/** Each card terminal's end of day, with the till's total next to the terminal's. */
+const cardDaySections = (days: readonly CardDay[], words: DocumentTexts): DocumentSection[] =>
+  days.flatMap(({ terminalId, deviceId, at, currency, tillMinor, totalMinor, count }, n) => {
+    const { text, format, time, amount, total } = writerOf(words, currency)
+    return section(text.cardMachine(terminalId) + (days.length > 1 ? ` (${n + 1})` : ''), [
+      ...fact(text.cardDay.device, deviceId),
+      ...fact(text.cardDay.at, time(at)),
+      ...fact(text.cardDay.count, count === undefined ? undefined : format.count(count)),
+      amount(text.cardDay.till, tillMinor),
+      ...(totalMinor === undefined
+        ? []
+        : [
+            amount(text.cardDay.total, totalMinor),
+            total(text.difference(totalMinor - tillMinor), totalMinor - tillMinor),
+          ]),
+    ])
+  })
 
 export function zReport(closing: Closing, words: DocumentTexts): DrawerDocument {
   const { z, shift, report, approved, note } = closing

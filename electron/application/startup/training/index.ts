@@ -2,7 +2,9 @@ import { join } from 'node:path'
 import { messageIn } from '#shared/languages/coded'
 import type { Practice, Training } from '../../router'
 import type { AppOptions } from '../options'
-import { removeTraining } from './remove'
+import { endLeftovers } from '../../../cluster/etcd/local/leftovers'
+import { type Log } from '../../../platform/logging/log'
+import { rm } from '../../../platform/os/file-system'
 import type { OpenPractice } from './start-practice'
 
 /** How long a training session survives with no window. Long enough for a reload or a dropped connection. */
@@ -87,4 +89,10 @@ export function createTraining(options: AppOptions): Training & { close(): Promi
       return inTurn(discard)
     },
   }
+}
+
+/** Deletes a training folder, first stopping any etcd node that a crash left running on it. */
+async function removeTraining(folder: string, log: Log): Promise<void> {
+  await endLeftovers(join(folder, 'etcd', 'processes.json'), log)
+  await rm(folder, { recursive: true, force: true, maxRetries: 3 })
 }

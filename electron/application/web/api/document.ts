@@ -11,7 +11,8 @@ import {
 import { errorBody } from '#shared/api/http/errors'
 import { type ApiOperation, apiContract, apiOperations } from '#shared/api/http/index'
 import { apiPrefix } from '#shared/api/venue-server'
-import { withNamedSchemas } from './named-schemas'
+import { isDeepStrictEqual } from 'node:util'
+
 
 const idempotencyKey = {
   name: 'Idempotency-Key',
@@ -88,4 +89,20 @@ function errorAnswers(operation: ApiOperation) {
   })
   const other = { description: 'The request was refused or failed.', content: { [json]: { schema: error } } }
   return { ...Object.fromEntries(answers), default: other }
+}
+
+/**
+ * Moves each titled schema out of `paths` and leaves a reference, so that client generators emit a single type for it.
+ * @throws Error if two different schemas have the same title
+ */
+function withNamedSchemas(inline: OpenAPI.PathsObject) {
+  const schemas: Record<string, OpenAPI.SchemaObject> = {}
+  const paths: OpenAPI.PathsObject = JSON.parse(JSON.stringify(inline), (_key, value) => {
+    if (typeof value?.title !== 'string') return value
+    const { title, description, ...schema } = value
+    schemas[title] ??= schema
+    if (!isDeepStrictEqual(schemas[title], schema)) throw new Error(`two schemas are called ${title}`)
+    return { $ref: `#/components/schemas/${title}`, ...(description && { description }) }
+  })
+  return { paths, schemas }
 }

@@ -1,7 +1,8 @@
 import type { Log } from '../../../platform/logging/log'
 import type { Credentials } from '../access/model'
 import { ClusterFailure } from '../model'
-import { CallClient } from './call-client'
+import { Etcd3, type IRangeRequest } from 'etcd3'
+import { type GrpcCallOptions, decodedBy } from './client'
 import { classify } from './classify'
 import { clientOptions } from './client'
 import { limits } from './limits'
@@ -140,5 +141,17 @@ export class Host {
     this.#closing.abort(why)
     clearTimeout(this.#timer)
     this.calls.close()
+  }
+}
+
+/** Extends etcd3's client to replace calls that are buggy or slow. */
+class CallClient extends Etcd3 {
+  readRange<T>(request: IRangeRequest, options: GrpcCallOptions, read: (bytes: Buffer) => T): Promise<T> {
+    return this.pool.exec('KV', 'range', request, { ...options, interceptors: decodedBy(read) })
+  }
+
+  /** Replaces `maintenance.hashKV`, which calls a method that grpc-js does not have. */
+  hashKeysAt(revision: number, options: GrpcCallOptions): Promise<unknown> {
+    return this.pool.exec('Maintenance', 'HashKV', { revision }, options)
   }
 }

@@ -6,7 +6,6 @@ import { shapeOf } from '../txn'
 import { answerReaders } from './answers'
 import { careOf } from './care'
 import { classify } from './classify'
-import { clusterIdentity } from './cluster-identity'
 import { followMembers } from './follow-members'
 import { fullStoreGate } from './full-store'
 import { Host } from './host'
@@ -188,5 +187,28 @@ function rangeOptions({ revision, limit, keysOnly, countOnly, writtenAfter }: Ra
     ...(keysOnly && { keys_only: true }),
     ...(countOnly && { count_only: true }),
     ...(writtenAfter !== undefined && { min_mod_revision: writtenAfter + 1 }),
+  }
+}
+
+/** Tracks the id of the responding cluster, and notifies listeners when it changes. */
+function clusterIdentity(log: Log) {
+  const listeners = new Set<(clusterId: string) => void>()
+  let known: string | undefined
+  return {
+    /** Call this for every response. */
+    saw(clusterId: string): void {
+      const before = known
+      known = clusterId
+      if (before === undefined || before === clusterId) return
+      log.warn(
+        { 'event.action': 'etcd-cluster-changed', 'etcd.cluster_id': clusterId },
+        'Another cluster answers',
+      )
+      for (const listener of [...listeners]) listener(clusterId)
+    },
+    onChanged(listener: (clusterId: string) => void): () => void {
+      listeners.add(listener)
+      return () => void listeners.delete(listener)
+    },
   }
 }

@@ -1,7 +1,7 @@
 import type { ClusterFinding } from '#shared/cluster/contract'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
-import { HandOvers } from './hand-overs'
+import { countsOverMs } from './pace'
 import type { MonitoredNode } from './node'
 
 /**
@@ -99,5 +99,28 @@ export class LastingFindings {
       return begun && now - begun.at >= lastsMs ? begun.finding : []
     })
     return [...found.filter(({ is }) => !measured.includes(is)), ...lasting]
+  }
+}
+
+/**
+ * Counts requested leader changes. Only the old leader records such a change, so this class remembers it while that node
+ * is unreachable and after it restarts.
+ */
+class HandOvers {
+  #counted = new Map<string, number>()
+  #seenAt: number[] = []
+
+  /** @param now milliseconds on a monotonic clock */
+  among(nodes: readonly Pick<MonitoredNode, 'name' | 'pace'>[], now: number): number {
+    let told = 0
+    for (const { name, pace } of nodes) {
+      if (!pace) continue
+      for (let n = this.#counted.get(name) ?? 0; n < pace.handOvers; n++) this.#seenAt.push(now)
+      this.#counted.set(name, pace.handOvers)
+      told += pace.handOvers
+    }
+    // The change drops out of the other nodes' counts at one of their next readings.
+    this.#seenAt = this.#seenAt.filter(at => now - at < countsOverMs + 60_000)
+    return Math.max(told, this.#seenAt.length)
   }
 }

@@ -9,7 +9,9 @@ import { noting } from '../changes/noting'
 import { journalUpkeep } from '../changes/upkeep'
 import { openWitness } from '../changes/witness'
 import { type Gate, gated } from './gate'
-import { withLocks } from './locks'
+import { Refusal } from '#shared/contract/refusals'
+import { writesIn } from '../../../cluster/etcd/txn'
+import { locksIn, type Replica } from '../../../data/replica'
 import type { ReplayOptions } from './replay'
 import { owesJournal, type EpochReading, readRestoreEpoch } from './restore-epoch'
 import { createRounds } from './rounds'
@@ -151,3 +153,20 @@ export async function openRecovery(
 
 const needsAdmin = (error: unknown): error is ClusterFailure =>
   (error instanceof ClusterFailure && error.reason === 'permission-denied') || needsMending(error)
+
+/**
+ * Wraps a connection so that it rejects any transaction that writes a locked key. This way, no service can forget to
+ * check a lock.
+ */
+function withLocks(connection: Connection, replica: Replica): Connection {
+  const txn: Connection['txn'] = async (sent, options) => {
+    const locks = locksIn(replica.state)
+    const keys = locks.size === 0 ? [] : writesIn(sent.success).map(({ key }) => key)
+    const [lock] = keys.flatMap(key => locks.get(key) ?? locks.get(key.slice(0, key.indexOf(':') + 1)) ?? [])
+    // The transaction that recovers a lost sale lifts its locks.
+    if (!lock || keys.some(key => keyspace.lost.parts(key))) return connection.txn(sent, options)
+    const cause = new Refusal('LOCKED_AFTER_RESTORE', { kind: lock.kind })
+    throw new ClusterFailure('refused', `A restore has locked this ${lock.kind}`, 'locked', { cause })
+  }
+  return Object.create(connection, { txn: { value: txn } })
+}

@@ -11,7 +11,9 @@ import type { ClusterPanel } from '../service'
 import { lookAtAll } from '.'
 import { clusterChecks } from './cluster-checks'
 import { eventsAhead } from './event-check'
-import { missingChecks } from './missing-checks'
+import { tillName } from '#shared/backups/awaited'
+import { type MissingSales } from '#shared/backups/lost-sale'
+import { type ReadinessChecks } from '.'
 import { shiftChecks } from './shift-checks'
 import { tillChecks } from './till-checks'
 
@@ -58,4 +60,26 @@ export function checkReadiness(
     },
     terminal,
   )
+}
+
+/** Checks that the cluster has every sale, as far as the terminals can tell. */
+function missingChecks(missing: () => MissingSales): Pick<ReadinessChecks, 'missing' | 'tills'> {
+  return {
+    missing() {
+      const { sales, conflicts } = missing()
+      const names = sales.map(({ number }) => number)
+      return {
+        is: names.length + conflicts.length > 0 ? 'mind' : 'ready',
+        names,
+        ...(conflicts.length > 0 && { figure: conflicts.length }),
+      }
+    },
+    tills() {
+      const { tills, toReenter } = missing()
+      if (tills.length === 0 && toReenter)
+        return { is: 'mind', names: toReenter.map(tillName), state: 'given-up' }
+      const names = tills.map(tillName)
+      return { is: names.length > 0 ? 'mind' : 'ready', names }
+    },
+  }
 }

@@ -28,7 +28,7 @@ import { correctPaymentPlan, correctTenderedPlan } from './corrections'
 import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
 import { cancelInvoicePlan } from './invoices'
-import { notePlan } from './notes'
+import { Refusal } from '#shared/contract/refusals'
 import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
@@ -160,5 +160,18 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
           )
         })
     },
+  }
+}
+
+/** Sets an order's note. The text is kept out of the audit trail, because an erasure must be able to remove it. */
+function notePlan({ note, seen }: { note: string; seen: string }): PlanStep {
+  return order => {
+    if ((order.note ?? '') !== seen) throw new Refusal('EDITED_MEANWHILE', { what: order.number })
+    return {
+      order: { ...order, note: note || undefined },
+      action: 'note-set',
+      detail: {},
+      isUnattended: true,
+    }
   }
 }

@@ -1,7 +1,39 @@
 import { type PrinterCommand, createDecoder, createRealTimeDecoder } from './decode'
 import { createPaper, type FakePrintout } from './paper'
 import { openPort } from './port'
-import { automaticStatus, paperStatus, realTimeStatus, type Sensors } from './status'
+
+
+// A printer's status bytes, as defined in Epson's ESC/POS reference.
+
+interface Sensors {
+  isOutOfPaper: boolean
+  isCoverOpen: boolean
+  isPaperLow: boolean
+}
+
+const bits = (mask: number, isSet: boolean) => (isSet ? mask : 0)
+
+/** The response to DLE EOT `n`. */
+function realTimeStatus(n: number, { isOutOfPaper, isCoverOpen, isPaperLow }: Sensors): number {
+  if (n === 2) return 0x12 | bits(0x04, isCoverOpen) | bits(0x20, isOutOfPaper)
+  if (n === 4) return 0x12 | bits(0x0c, isPaperLow) | bits(0x60, isOutOfPaper)
+  return 0x12
+}
+
+/** The response to GS r 1. */
+const paperStatus = ({ isOutOfPaper, isPaperLow }: Sensors) =>
+  bits(0x03, isPaperLow) | bits(0x0c, isOutOfPaper)
+
+/** The four bytes of Automatic Status Back. */
+function automaticStatus(sensors: Sensors): number[] {
+  const { isOutOfPaper, isCoverOpen } = sensors
+  return [
+    0x10 | bits(0x08, isOutOfPaper || isCoverOpen) | bits(0x20, isCoverOpen),
+    0,
+    paperStatus(sensors),
+    0,
+  ]
+}
 
 export type { FakePrintout } from './paper'
 

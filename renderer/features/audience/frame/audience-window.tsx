@@ -12,9 +12,75 @@ import { useVisit, useWindow } from '../state/visit'
 import { text } from '../words'
 import { Keyboard } from './keyboard'
 import { Marquee } from './marquee'
-import { Notices } from './notices'
+import { X } from 'lucide-react'
+import { useConnection } from '../../../transport'
+import { Key } from '../parts/controls'
+import { TroubleWords } from '../parts/trouble-words'
+import { tell } from '../state/visit'
+import { outOfOrder } from '../troubles'
 import { StillThere } from './still-there'
-import { useTouches } from './use-touches'
+
+
+/** Two touches within this time and distance are treated as an accidental double tap. */
+const double = { withinMs: 500, withinPx: 24 }
+
+/** Records the customer's last activity, and ignores the second half of a double tap if it would hit a different element. */
+function useTouches(): void {
+  useEffect(() => {
+    const ending = new AbortController()
+    const options = { capture: true, signal: ending.signal }
+    let last: { x: number; y: number; at: number; control: Element | null } | undefined
+    const controlAt = (x: number, y: number) =>
+      document.elementFromPoint(x, y)?.closest('button, input, select, [role=img]') ?? null
+
+    function onClick(event: MouseEvent) {
+      // A click from a keyboard or screen reader has no screen position.
+      if (event.detail === 0) return
+      const { clientX: x, clientY: y, timeStamp: at } = event
+      const isDouble =
+        last && at - last.at < double.withinMs && Math.hypot(x - last.x, y - last.y) < double.withinPx
+      if (last && isDouble && controlAt(last.x, last.y) !== last.control) {
+        event.preventDefault()
+        event.stopPropagation()
+      } else last = { x, y, at, control: controlAt(x, y) }
+    }
+
+    function onSign({ type }: Event) {
+      if (type === 'keydown') last = undefined
+      // While the "still there" prompt is open, only answering it resets the timer.
+      if (!document.querySelector('dialog[open]')) useVisit.setState({ touchedAt: performance.now() })
+    }
+
+    window.addEventListener('click', onClick, options)
+    for (const sign of ['pointerdown', 'keydown', 'click', 'input'])
+      window.addEventListener(sign, onSign, options)
+    return () => ending.abort()
+  }, [])
+}
+
+const stripLook =
+  'flex items-center gap-3 border-warn-line border-b bg-warn-soft px-3 py-2 font-normal sm:px-5 sm:text-tender sm:font-normal'
+
+/** The single notice above the screen, which reports that the till is unreachable or explains why the last touch failed. */
+function Notices() {
+  const isCutOff = useConnection(state => state.status !== 'connected')
+  const notice = useVisit(state => state.notice)
+  return (
+    <div role="alert">
+      {isCutOff && (
+        <div className={`${stripLook} animate-appear [animation-delay:1s]`}>
+          <TroubleWords trouble={outOfOrder('notConnected')} />
+        </div>
+      )}
+      {!isCutOff && notice && (
+        <div className={stripLook}>
+          <TroubleWords trouble={notice()} />
+          <Key kind="quiet" icon={X} aria-label={text.close} onClick={() => tell(undefined)} />
+        </div>
+      )}
+    </div>
+  )
+}
 
 /** The kiosk's root component. It re-renders when the language changes, and remounts for each customer. */
 export function AudienceWindow() {

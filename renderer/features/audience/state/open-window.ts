@@ -9,7 +9,7 @@ import { isChoosing } from './basket'
 import { followCustomer } from './customer'
 import { recall, remember } from './on-phone'
 import { keepRefreshing } from './refresh'
-import { keepScreenOn } from './screen-on'
+import { useWindow } from './visit'
 import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit } from './visit'
 
 /** The programme's events by id. Undefined until loaded. */
@@ -65,4 +65,17 @@ function followProgramme() {
       useEvents.setState({ events })
     },
   })
+}
+
+/** Keeps the kiosk's screen from going dark. The browser drops the lock whenever the page is hidden. */
+function keepScreenOn(): void {
+  let hasAsked = false
+  function ask() {
+    const isWanted = isInFoyer() && !document.hidden
+    // If the browser refuses, the system's power settings apply.
+    if (isWanted && !hasAsked) navigator.wakeLock?.request('screen').catch(() => {})
+    hasAsked = isWanted
+  }
+  document.addEventListener('visibilitychange', ask)
+  useWindow.subscribe(ask)
 }

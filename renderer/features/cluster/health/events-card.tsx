@@ -7,7 +7,9 @@ import { Chip } from '../../../ui/chip'
 import { clockTime, dayKey, dayName } from '../../../ui/dates'
 import { healthText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { NotifyMe } from './notify-me'
+import { Bell } from 'lucide-react'
+import { Button } from '../../../ui/button'
+
 
 const looks = {
   ok: { Icon: CircleCheck, ink: 'text-ok' },
@@ -112,5 +114,20 @@ function EventRow({ event, timeZone }: { event: ClusterEvent; timeZone: string }
       <Icon size={14} aria-hidden className={`mt-0.5 shrink-0 ${ink}`} />
       <p className="min-w-0">{text.happened[event.is](event)}</p>
     </li>
+  )
+}
+
+/** Asks the browser for permission to notify while its window is hidden. The desktop application always has it. */
+function NotifyMe() {
+  const [permission, setPermission] = useState(() =>
+    'Notification' in window ? Notification.permission : undefined,
+  )
+  if (permission !== 'default') return
+  return (
+    <footer className="border-line border-t p-2">
+      <Button kind="quiet" onClick={async () => setPermission(await Notification.requestPermission())}>
+        <Bell size={14} aria-hidden /> {text.events.notifyMe}
+      </Button>
+    </footer>
   )
 }

@@ -15,8 +15,18 @@ import { agoText, computersOf } from './answers'
 import { DrillCard } from './drill-card'
 import { EventsCard } from './events-card'
 import { NodeCard } from './node-card'
-import { RoomMade } from './room-made'
+import { isMakingRoom } from '#shared/cluster/space-left'
+import { TaskCallout } from '../maintenance/task-callout'
 import { ToDoCard } from './to-do-card'
+
+const shownForMs = 30 * 60_000
+
+/** The progress and result of reclaiming space. A failure is shown with its problem under "To do now". */
+function RoomMade({ task }: Pick<ClusterHealth, 'task'>) {
+  const now = useNow(60_000)
+  const isShown = task && (isMakingRoom(task) || (task.room && now - Date.parse(task.since) < shownForMs))
+  return isShown ? <TaskCallout task={task} /> : null
+}
 
 /** Shows whether the venue can sell tonight, and the state of its nodes. */
 export function HealthPage() {

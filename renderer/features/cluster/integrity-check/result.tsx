@@ -11,9 +11,42 @@ import { clockTime, shortDay } from '../../../ui/dates'
 import { LeftOpenList } from '../../../ui/left-open-list'
 import { integrityCheckText as text } from '../../../ui/text/later'
 import { Progress } from './progress'
-import { Tills } from './tills'
+import { Tag } from '../../../ui/chip'
 import { TopicRow } from './topic-row'
 import { verdictOf } from './verdict'
+
+const tones = { same: 'ok', differ: 'danger', silent: 'warn' } as const
+
+/** Shows whether each running till's data matched the cluster's. */
+function Tills({ terminals }: Pick<IntegrityCheckResult, 'terminals'>) {
+  if (!terminals)
+    return (
+      <Card title={text.tills} className="min-h-0">
+        <p className="px-4 py-2.5">{text.unaskedWhy}</p>
+      </Card>
+    )
+  const tills = (['differ', 'silent', 'same'] as const).flatMap(how =>
+    terminals[how].map(terminalId => ({ terminalId, how })),
+  )
+  return (
+    <Card title={text.tills} className="min-h-0">
+      <p className="px-4 pt-2.5 pb-1 text-ink-soft text-meta">{text.tillsHint}</p>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+      <ul aria-label={text.tills} tabIndex={0} className="min-h-0 overflow-auto">
+        {tills.map(({ terminalId, how }) => (
+          <li key={terminalId} className="flex min-h-9 items-center justify-between px-4">
+            <span className="text-label">{terminalId}</span>
+            <Tag tone={tones[how]}>{text.till[how]}</Tag>
+          </li>
+        ))}
+      </ul>
+      {tills.length === 0 && <p className="px-4 py-2">{text.noTills}</p>}
+      {terminals.silent.length > 0 && (
+        <p className="border-line border-t px-4 py-2.5 text-ink-soft text-meta">{text.silentNext}</p>
+      )}
+    </Card>
+  )
+}
 
 /** An integrity check's result in plain language: the verdict, each topic with its figures, and each till's result. */
 export function Result({

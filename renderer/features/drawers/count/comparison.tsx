@@ -11,7 +11,17 @@ import { PaperNumbersFirst } from '../paper-numbers-form'
 import { Figures } from '../report/figures'
 import { paperWords } from '../words'
 import { CloseForm } from './close-form'
-import { TakeIn } from './take-in'
+import { useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { type LooseCash } from '#shared/drawers/loose-cash'
+import { markOf, type Shift } from '#shared/drawers/shift'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { formatMoney } from '../../../ui/text'
+import { drawerText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+
 
 interface ComparisonProps {
   venue: DrawersState
@@ -73,5 +83,23 @@ export function Comparison({ venue, result, onAgain, onBooked, children }: Compa
         {children}
       </div>
     </div>
+  )
+}
+
+/** Posts cash that was handled outside a shift to the drawer being counted. */
+function TakeIn({ shift, cash, onDone }: { shift: Shift; cash: LooseCash; onDone(): void }) {
+  const { till, currency, amountMinor } = cash
+  const [operationId] = useState(newId)
+  const { state, busy, run } = useAction(async () => {
+    await terminal.drawers.takeIn({ operationId, shift: markOf(shift), till, currency, amountMinor })
+    onDone()
+  })
+  return (
+    <>
+      <Button size="touch" busy={busy} onClick={() => void run()}>
+        {drawerText.verdict.takeIn(formatMoney(Math.abs(amountMinor), currency), amountMinor < 0)}
+      </Button>
+      <FailureCallout state={state} />
+    </>
   )
 }

@@ -9,8 +9,33 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { PlanPreview } from '../editor/plan-preview'
 import { Invitation } from './invitation'
 import { TrialReport } from './trial-report'
-import { refusalOf, useBrought } from './use-brought'
+import { UnreadableFile } from '#shared/files/unreadable'
+import { beginningBytes, checkBeginning, openPlanFile } from '#shared/halls/files/open'
+import { type Sentence } from '../../../ui/text'
+import { bytesOf, useBroughtFile } from '../../../ui/use-brought-file'
 import { takeWaitingPlan } from './waiting-plan'
+
+/** A file that the user has chosen, dropped or pasted. Neither `file` nor `refusal` is set while it is being read. */
+interface UploadedPlan {
+  name: string
+  file?: PlanFile
+  refusal?: Sentence
+}
+
+const refusalOf = (error: unknown): Sentence =>
+  error instanceof UnreadableFile ? text.unreadable[error.reason](error.figure) : text.cannotOpen
+
+async function opened(content: File): Promise<UploadedPlan> {
+  const { name, size } = content
+  try {
+    checkBeginning(size, await bytesOf(content.slice(0, beginningBytes)))
+    return { name, file: openPlanFile(await bytesOf(content)) }
+  } catch (error) {
+    return { name, refusal: refusalOf(error) }
+  }
+}
+
+const useBrought = () => useBroughtFile(opened, text.pasted)
 
 export interface ImportViewProps {
   /** The plan that the file will replace. */

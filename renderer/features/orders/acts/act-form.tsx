@@ -6,7 +6,12 @@ import { CollectForm } from './collect-form'
 import { CorrectForm } from './correct-form'
 import { DepositForm } from './deposit-form'
 import { ExtendForm } from './extend-form'
-import { NoteForm } from './note-form'
+import { useState } from 'react'
+import { terminal } from '../../../transport'
+import { TextField } from '../../../ui/field'
+import { ordersText } from '../../../ui/text/later'
+import { Form } from './form'
+import { leaveWhenDone, steps } from './steps'
 import { MoneyBackForm, PaidBackForm } from './paid-back-form'
 import { CancelInvoiceForm, ReleaseForm, VoidForm } from './plain-forms'
 import { RefundForm } from './refund-form'
@@ -51,4 +56,30 @@ export function ActForm({ name, ...props }: ActFormProps & { name: keyof typeof 
   const [Form, help] = forms[name]
   useHelpTopic(help)
   return <Form {...props} />
+}
+
+/** Edits the order's note, which is visible on every till. */
+function NoteForm({ view: { order }, busy, onLeave }: ActFormProps) {
+  const { orderId } = order
+  const [seen] = useState(order.note ?? '')
+  const [note, setNote] = useState(seen)
+  const save = () =>
+    void steps
+      .run({ orderId, act: 'note', did: ordersText.note.did }, ids =>
+        terminal.orders.setNote({ ...ids, note, seen }),
+      )
+      .then(leaveWhenDone(onLeave))
+  return (
+    <Form title={ordersText.acts.note} confirm={ordersText.note.save} {...{ busy, onLeave }} onConfirm={save}>
+      <TextField
+        label={ordersText.note.name}
+        hint={ordersText.note.hint}
+        size="touch"
+        dir="auto"
+        maxLength={500}
+        value={note}
+        onValue={setNote}
+      />
+    </Form>
+  )
 }

@@ -33,7 +33,10 @@ import { PaperCallout } from './paper-callout'
 import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
 import { useChoice } from './use-choice'
-import { useOrder } from './use-order'
+import { useEffect, useState } from 'react'
+import { followFeed } from '../../../stores/follow-feed'
+import { feedRefused } from '../../../stores/session'
+import { terminal } from '../../../transport'
 import { UsedCallout } from './used-callout'
 
 const minuteMs = 60_000
@@ -184,4 +187,25 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
       </p>
     </div>
   )
+}
+
+/** The state of the open order, which follows changes from any till. */
+type OrderLoadState = { is: 'loading' } | { is: 'shown'; view: OrderView } | { is: 'not-found' }
+
+function useOrder(orderId: string, isLocked: boolean): OrderLoadState {
+  const [state, setState] = useState<OrderLoadState>({ is: 'loading' })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a missing order may be there once its lock is lifted
+  useEffect(() => {
+    const show = (view: OrderView) => setState({ is: 'shown', view })
+    return followFeed({
+      open: (_resume, signal) => terminal.orders.view({ orderId }, { signal }),
+      onSnapshot: show,
+      onChange: show,
+      onRefused: refusal => {
+        if (refusal.code === 'NOT_FOUND' || refusal.code === 'BAD_REQUEST') setState({ is: 'not-found' })
+        else feedRefused(refusal)
+      },
+    })
+  }, [orderId, isLocked])
+  return state
 }

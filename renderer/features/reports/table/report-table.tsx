@@ -11,7 +11,9 @@ import { isFar, type ValueFormatContext } from '../rules/value-text'
 import { Cell } from './cell'
 import { cellPadding } from './cell-look'
 import { SizingRow } from './sizing-row'
-import { SumRow } from './sum-row'
+import { type TableColumn } from '#shared/reports/reports'
+import { sumOf } from '../rules/table'
+import { valueText } from '../rules/value-text'
 import { TableHead } from './table-head'
 import { useSorted } from './use-sorted'
 
@@ -109,4 +111,37 @@ export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTablePro
 /** A spacer for the rows that are not rendered. */
 function Gap({ height }: { height: number }) {
   return height > 0 && <tr aria-hidden style={{ height }} />
+}
+
+/** The totals, pinned below the rows. A table with a single row has none. */
+function SumRow({
+  columns,
+  rows,
+  told,
+}: {
+  columns: readonly TableColumn[]
+  rows: readonly ReportRow[]
+  told: ValueFormatContext
+}) {
+  if (rows.length < 2 || !columns.some(({ isSummed }) => isSummed)) return null
+  return (
+    <tfoot className="print:table-row-group">
+      <tr>
+        {columns.map((column, place) => (
+          <td
+            key={column.key}
+            className={classes(
+              'sticky bottom-0 h-9 whitespace-nowrap border-line border-t bg-sunken font-semibold print:static',
+              cellPadding,
+              isFigure(column) && 'figures text-right',
+            )}
+          >
+            {column.isSummed
+              ? valueText(sumOf(rows, column), column.kind, told)
+              : place === 0 && booksText.total}
+          </td>
+        ))}
+      </tr>
+    </tfoot>
+  )
 }

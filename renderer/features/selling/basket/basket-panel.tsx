@@ -34,16 +34,48 @@ import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
 import { BillLines } from './bill-lines'
 import { BuyerButton, BuyerField } from './buyer/buyer-field'
-import { CollectorLine } from './collector-line'
+import { Mailbox, X } from 'lucide-react'
+import { IconButton } from '../../../ui/button'
+import { tenderText } from '../../../ui/text'
 import { useCorrecting } from './correcting'
 import { CutShortStrips } from './cut-short/cut-short-strips'
 import { LastSaleStrip } from './last-sale-strip'
 import { LostAnswerCard } from './lost-answer-card'
-import { MoreToSell } from './more-to-sell'
+import { navigate } from 'wouter/use-hash-location'
+import { useTerminal } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { seasonTicketPath } from '../../../ui/paths'
+import { basketText } from '../../../ui/text'
+import { keepChange } from '../goods/acts'
+import { keyOf } from '../keys/keys'
 import { OpenPayments } from './open-payments'
 import { RestrictedViews } from './restricted-views'
 import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
+
+const text = tenderText.reserve
+
+/** Shows that this sale's tickets will not be printed now, and who will collect them. */
+function CollectorLine() {
+  const name = useTill(({ collector, buyer }) => collector && (collector.customerName ?? buyer?.name ?? ''))
+  if (name === undefined) return null
+  return (
+    <p
+      role="status"
+      className="flex shrink-0 items-center gap-2 border-accent-line border-t bg-accent-soft pr-2 pl-4 text-accent text-label"
+    >
+      <Mailbox size={16} aria-hidden className="shrink-0" />
+      <span className="min-w-0 grow truncate">{text.leftFor(name)}</span>
+      <IconButton
+        label={text.notLeft}
+        size="small"
+        onClick={() => useTill.setState({ collector: undefined })}
+      >
+        <X size={16} aria-hidden />
+      </IconButton>
+    </p>
+  )
+}
 
 const RecallList = loadedBeside('RecallList', () => import('./recall-list'))
 
@@ -163,6 +195,24 @@ function EmptyBasket() {
         <MoreToSell />
         <RecallButton />
       </div>
+    </div>
+  )
+}
+
+/**
+ * Season ticket and donation buttons, shown while the basket is empty. In a short window they appear only in the
+ * merchandise list.
+ */
+function MoreToSell() {
+  if (!useTerminal(state => state.welcome?.goods?.takesDonations)) return null
+  return (
+    <div className="grid justify-items-center gap-1.5 low:hidden">
+      <Button kind="quiet" size="small" keys={keyOf('season')} onClick={() => navigate(seasonTicketPath)}>
+        {counterText.commands.season}
+      </Button>
+      <Button kind="quiet" size="small" keys={keyOf('donation')} onClick={keepChange}>
+        {basketText.goods.donation}
+      </Button>
     </div>
   )
 }

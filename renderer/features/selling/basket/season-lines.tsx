@@ -11,7 +11,41 @@ import { seasonsText } from '../../../ui/text/later'
 import { useDesk } from '../desk'
 import { whereInWords } from '../seating/seating-words'
 import { Line } from './line'
-import { OpenRenewals } from './open-renewals'
+import { useLocation } from 'wouter'
+import { useTill } from '../../../sale/page-till'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { orderPath } from '../../../ui/paths'
+import { useRead } from '../../../ui/use-latest'
+
+
+const text = seasonsText.sale
+
+/** Warns if the customer has a reservation of a package that is in the basket, such as a renewal. */
+function OpenRenewals({ lines }: { lines: readonly TicketLine[] }) {
+  const [, navigate] = useLocation()
+  const { username, name = '' } = useTill(state => state.buyer) ?? {}
+  const { answer } = useRead(
+    async () =>
+      username ? { username, ...(await terminal.orders.find({ of: { by: 'buyer', username } })) } : undefined,
+    username,
+  )
+  const open = answer?.rows.find(
+    ({ status, seasons }) =>
+      status === 'reserved' && seasons?.some(candidate => lines.some(({ season }) => season?.name === candidate.name)),
+  )
+  if (!open || answer?.username !== username) return null
+  return (
+    <div className="p-2">
+      <Callout tone="warn" title={text.hasReservation(name)}>
+        <Button size="small" onClick={() => navigate(orderPath(open.orderId))}>
+          {text.openReservation(open.number)}
+        </Button>
+      </Callout>
+    </div>
+  )
+}
 
 /** The heading lists up to this many dates, so that the cashier can read them back. */
 const namedDates = 6

@@ -10,7 +10,9 @@ import { NoticeLine } from '../prices/notice-line'
 import { PriceKeys } from '../prices/price-keys'
 import { EventHead } from './event-head'
 import { SeatedEvent } from './seated-event'
-import { TicketTypes } from './ticket-types'
+import { Kbd } from '../../../ui/kbd'
+import { TicketTypeCard } from './ticket-type-card'
+
 
 /** The middle of the counter: the chosen event, its seats or ticket types, and the keys that sell them. */
 export function EventPanel() {
@@ -82,5 +84,34 @@ function Loading() {
         <span className={`h-3 w-80 ${bar}`} />
       </div>
     </section>
+  )
+}
+
+/** A general admission event's ticket types, with the availability of each. */
+function TicketTypes({ inventory }: { inventory: InventoryFacts }) {
+  const { offers, chosen } = useChoice(inventory)
+  return (
+    <>
+      <div className="mx-auto flex h-11 w-full max-w-306 shrink-0 items-center justify-between px-4">
+        <h2 className="text-ink-soft text-label">{counterText.ticketTypes}</h2>
+        <p className="flex items-center gap-1 text-ink-faint text-meta">
+          <Kbd>{counterText.keys.up}</Kbd>
+          <Kbd>{counterText.keys.down}</Kbd>
+          {counterText.chooseRow}
+        </p>
+      </div>
+      <div className="min-h-0 grow overflow-y-auto px-3 pb-3">
+        <ul className="mx-auto grid max-w-300 gap-2">
+          {offers.map(offer => (
+            <TicketTypeCard
+              key={offer.type.type}
+              inventory={inventory}
+              offer={offer}
+              isChosen={offer.type.type === chosen?.type.type}
+            />
+          ))}
+        </ul>
+      </div>
+    </>
   )
 }

@@ -14,7 +14,10 @@ import { typedTender } from './cash'
 import { CashButton } from './cash-button'
 import { CashReceived } from './cash-received'
 import { InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
-import { QuickNotes } from './quick-notes'
+import { inCash } from '../../../stores/terminal'
+import { QuickNotes as Notes } from '../../../ui/quick-notes'
+import { payCash } from '../acts'
+import { inTurn } from '../keys/in-turn'
 import { dueMinor } from './split'
 import { Sums } from './sums'
 import { useTender } from './tender-store'
@@ -134,5 +137,20 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
         </>
       )}
     </>
+  )
+}
+
+/** Buttons for the exact total and the likely banknotes. One press sells. */
+function QuickNotes(props: { bill: Bill; currency: string; disabled: boolean }) {
+  const { bill, currency, disabled } = props
+  const { totalMinor, itemCount } = bill
+  return (
+    <Notes
+      totalMinor={inCash(totalMinor, currency)}
+      isEmpty={itemCount === 0}
+      currency={currency}
+      disabled={disabled}
+      onGiven={tenderedMinor => inTurn(() => payCash(tenderedMinor))}
+    />
   )
 }

@@ -10,7 +10,12 @@ import { JoinForm } from '../../../ui/join-form'
 import { explain, keptOutText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { AddressForm } from '../../computers/standstill/address-form'
-import { EditAccess } from './edit-access'
+import { useState } from 'react'
+import { type AccessState } from '#shared/tills/access-contract'
+import { useAction } from '../../../ui/use-action'
+import { AccessForm } from '../access/access-form'
+import { accessFrom, emptyDraft } from '../access/draft'
+
 
 /** Shown when every node rejects this till. Explains the problem and what the user can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {
@@ -65,4 +70,34 @@ function Problems({ nodes }: { nodes: TerminalStatus['nodes'] }) {
 function problemOf({ cause, problem }: TerminalStatus['nodes'][number]): string | undefined {
   const words = cause && explain(cause)
   return words ? `${words.what} ${words.next}` : problem
+}
+
+/** Edits this till's connection settings. They are applied immediately if the cluster accepts them. */
+function EditAccess({ access, now }: { access: AccessState; now: NonNullable<AccessState['now']> }) {
+  const [draft, setDraft] = useState({
+    ...emptyDraft,
+    endpoints: now.endpoints.join(', '),
+    namespace: now.namespace,
+  })
+  const [said, setSaid] = useState<string>()
+  const { state, busy, run } = useAction(async () => {
+    setSaid(undefined)
+    const { saved, nodes } = await terminal.access.save({ access: accessFrom(draft), isEdit: true })
+    if (saved) return void (await terminal.access.startAgain())
+    const wrong = nodes.find(({ problem }) => problem)?.problem
+    if (!wrong) return
+    const { what, next } = explain(wrong)
+    setSaid(`${what} ${next}`)
+  })
+  return (
+    <>
+      <AccessForm
+        {...{ draft, said, secretsKeptBy: access.secretsKeptBy, isEdit: true }}
+        busy={busy ? 'save' : undefined}
+        onDraft={setDraft}
+        onSave={() => void run()}
+      />
+      <FailureCallout state={state} />
+    </>
+  )
 }

@@ -26,7 +26,8 @@ import { dragFrom } from './drags'
 import { zoneDrawing } from './drawing'
 import { BoxOutline, Handle, Outline, SketchOutline } from './outlines'
 import { type MapSelection, pick } from './picking'
-import { PlanLayer } from './plan-layer'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
+import { type MapViewport } from '../../../../seat-map/map-view'
 import { wordsOf } from './seat-words'
 import { bringIntoSight } from './sight'
 import { pointUnder, useHover } from './use-hover'
@@ -179,4 +180,36 @@ function selectPicked(
       adds ? toggled(selection, picked.selection) : picked.selection,
       seat && { seatId: seat.seat.seatId, anchor: seat.seat.seatId },
     )
+}
+
+/** A layer drawn in plan units that follows the camera. Its line widths do not scale. */
+function PlanLayer({
+  view,
+  className,
+  children,
+}: {
+  view: MapViewport
+  className?: string
+  children: ReactNode
+}) {
+  const ref = useRef<SVGGElement>(null)
+  useLayoutEffect(() => {
+    const follow = () => {
+      const { scale, left, top } = view.camera
+      ref.current?.setAttribute('transform', `scale(${scale}) translate(${-left} ${-top})`)
+    }
+    follow()
+    return view.onMove(follow)
+  }, [view])
+  return (
+    <svg
+      aria-hidden="true"
+      className={classes(
+        'pointer-events-none absolute inset-0 size-full overflow-visible **:[vector-effect:non-scaling-stroke]',
+        className,
+      )}
+    >
+      <g ref={ref}>{children}</g>
+    </svg>
+  )
 }

@@ -200,96 +200,99 @@ async function statusLike({ terminal }: TestWindow, wanted: Partial<TerminalStat
     if (isDeepStrictEqual({ ...value, ...wanted }, value)) return
 }
 
-describe.skipIf(process.platform === 'win32')('a browser host with a window (Windows cannot run the script)', () => {
-  async function windowed(...cluster: string[]) {
-    const program = join(folder, 'browser')
-    const seenAt = join(folder, 'seen.json')
-    await writeFile(program, browserProgram, { mode: 0o755 })
-    const environment = { DISPLAY: ':0', TICKETCD_BROWSER: program, BROWSER_SEEN: seenAt }
-    const started = host(environment, '--data-dir', join(folder, 'till'), ...cluster)
-    const window = () =>
-      vi.waitFor(async () => JSON.parse(await readFile(seenAt, 'utf8')) as BrowserSeen, 20_000)
-    return { ...started, seen: await window(), window, closeWindow: () => rm(seenAt) }
-  }
+describe.skipIf(process.platform === 'win32')(
+  'a browser host with a window (Windows cannot run the script)',
+  () => {
+    async function windowed(...cluster: string[]) {
+      const program = join(folder, 'browser')
+      const seenAt = join(folder, 'seen.json')
+      await writeFile(program, browserProgram, { mode: 0o755 })
+      const environment = { DISPLAY: ':0', TICKETCD_BROWSER: program, BROWSER_SEEN: seenAt }
+      const started = host(environment, '--data-dir', join(folder, 'till'), ...cluster)
+      const window = () =>
+        vi.waitFor(async () => JSON.parse(await readFile(seenAt, 'utf8')) as BrowserSeen, 20_000)
+      return { ...started, seen: await window(), window, closeWindow: () => rm(seenAt) }
+    }
 
-  interface BrowserSeen {
-    pid: number
-    args: string[]
-    address: string
-  }
+    interface BrowserSeen {
+      pid: number
+      args: string[]
+      address: string
+    }
 
-  it('opens it in a dedicated profile, and does not leak the token', async () => {
-    const { seen } = await windowed('--endpoints', nowhere)
-    const profile = join(folder, 'till', 'browser')
-    expect(seen.args).toEqual(expect.arrayContaining([`--user-data-dir=${profile}`, '--no-first-run']))
-    expect(seen.args.join(' ')).not.toContain(String(new URL(seen.address).searchParams.get('token')))
-    expect((await stat(join(profile, 'open.html'))).mode & 0o077).toBe(0)
-  })
+    it('opens it in a dedicated profile, and does not leak the token', async () => {
+      const { seen } = await windowed('--endpoints', nowhere)
+      const profile = join(folder, 'till', 'browser')
+      expect(seen.args).toEqual(expect.arrayContaining([`--user-data-dir=${profile}`, '--no-first-run']))
+      expect(seen.args.join(' ')).not.toContain(String(new URL(seen.address).searchParams.get('token')))
+      expect((await stat(join(profile, 'open.html'))).mode & 0o077).toBe(0)
+    })
 
-  it('exits when the window closes', async () => {
-    const { ended, closeWindow } = await windowed('--endpoints', nowhere)
-    await closeWindow()
-    expect(await ended).toEqual({ code: 0, stderr: '' })
-  })
+    it('exits when the window closes', async () => {
+      const { ended, closeWindow } = await windowed('--endpoints', nowhere)
+      await closeWindow()
+      expect(await ended).toEqual({ code: 0, stderr: '' })
+    })
 
-  it('keeps its nodes running in the background until quitting is confirmed; other tills then show which till was closed', async () => {
-    const first = await windowed('--nodes', '1')
-    const endpoints = await vi.waitFor(async () => {
-      const record = await readRunning(join(folder, 'till'))
-      expect(record?.endpoints).toHaveLength(1)
-      return String(record?.endpoints)
-    }, 30_000)
-    const args = ['--headless', '--data-dir', join(folder, 'second'), '--endpoints', endpoints]
-    const second = await openWindow((await announced(host({}, ...args))).url)
-    const nodesAt = { terminalId: 'T01', isClosed: false }
-    await statusLike(second, { phase: 'selling', nodesAt })
+    it('keeps its nodes running in the background until quitting is confirmed; other tills then show which till was closed', async () => {
+      const first = await windowed('--nodes', '1')
+      const endpoints = await vi.waitFor(async () => {
+        const record = await readRunning(join(folder, 'till'))
+        expect(record?.endpoints).toHaveLength(1)
+        return String(record?.endpoints)
+      }, 30_000)
+      const args = ['--headless', '--data-dir', join(folder, 'second'), '--endpoints', endpoints]
+      const second = await openWindow((await announced(host({}, ...args))).url)
+      const nodesAt = { terminalId: 'T01', isClosed: false }
+      await statusLike(second, { phase: 'selling', nodesAt })
 
-    await first.closeWindow()
-    const asking = await openWindow((await first.window()).address)
-    await statusLike(asking, { closing: ['T02'] })
-    await asking.terminal.system.stayOpen({})
-    await asking.close()
-    await first.closeWindow()
-    const { address, pid } = await first.window()
-    await first.closeWindow()
-    await eventually(() => expect(() => process.kill(pid, 0)).toThrow(/ESRCH/))
-    // A real delay is needed: the host treats a window as closed after half a second without a page.
-    await delay(2_000)
-    const later = await openWindow(address)
-    await later.terminal.system.end({})
-    await statusLike(second, { phase: 'selling', nodesAt })
-    await later.close()
+      await first.closeWindow()
+      const asking = await openWindow((await first.window()).address)
+      await statusLike(asking, { closing: ['T02'] })
+      await asking.terminal.system.stayOpen({})
+      await asking.close()
+      await first.closeWindow()
+      const { address, pid } = await first.window()
+      await first.closeWindow()
+      await eventually(() => expect(() => process.kill(pid, 0)).toThrow(/ESRCH/))
+      // A real delay is needed: the host treats a window as closed after half a second without a page.
+      await delay(2_000)
+      const later = await openWindow(address)
+      await later.terminal.system.end({})
+      await statusLike(second, { phase: 'selling', nodesAt })
+      await later.close()
 
-    const last = await openWindow((await first.window()).address)
-    await last.terminal.system.end({})
-    expect(await first.ended).toEqual({ code: 0, stderr: '' })
-    await statusLike(second, { phase: 'no-quorum', nodesAt: { ...nodesAt, isClosed: true } })
-    await second.close()
-  })
+      const last = await openWindow((await first.window()).address)
+      await last.terminal.system.end({})
+      expect(await first.ended).toEqual({ code: 0, stderr: '' })
+      await statusLike(second, { phase: 'no-quorum', nodesAt: { ...nodesAt, isClosed: true } })
+      await second.close()
+    })
 
-  it('falls back to the default browser without Chromium, and to a dialog without any browser', async () => {
-    const noting = (name: string, status: number) =>
-      writeFile(join(folder, name), `#!/bin/sh\necho "$@" >"$0.called"\nexit ${status}`, { mode: 0o755 })
-    const called = (name: string, words: string) =>
-      vi.waitFor(
-        async () => expect(await readFile(join(folder, `${name}.called`), 'utf8')).toContain(words),
-        20_000,
-      )
-    await Promise.all([noting('xdg-open', 3), noting('zenity', 0)])
-    const environment = { DISPLAY: ':0', PATH: folder, TICKETCD_BROWSER: '', TICKETCD_FROM_MENU: '1' }
-    const { firstLine } = host(environment, '--data-dir', join(folder, 'till'), '--endpoints', nowhere)
-    await called('xdg-open', '/browser/open.html')
-    await called('zenity', 'No browser was found on this computer. Install Chromium')
-    expect((await fetch(await firstLine)).status).toBe(200)
-  })
+    it('falls back to the default browser without Chromium, and to a dialog without any browser', async () => {
+      const noting = (name: string, status: number) =>
+        writeFile(join(folder, name), `#!/bin/sh\necho "$@" >"$0.called"\nexit ${status}`, { mode: 0o755 })
+      const called = (name: string, words: string) =>
+        vi.waitFor(
+          async () => expect(await readFile(join(folder, `${name}.called`), 'utf8')).toContain(words),
+          20_000,
+        )
+      await Promise.all([noting('xdg-open', 3), noting('zenity', 0)])
+      const environment = { DISPLAY: ':0', PATH: folder, TICKETCD_BROWSER: '', TICKETCD_FROM_MENU: '1' }
+      const { firstLine } = host(environment, '--data-dir', join(folder, 'till'), '--endpoints', nowhere)
+      await called('xdg-open', '/browser/open.html')
+      await called('zenity', 'No browser was found on this computer. Install Chromium')
+      expect((await fetch(await firstLine)).status).toBe(200)
+    })
 
-  it('closes the window when it exits', async () => {
-    const { child, ended, seen } = await windowed('--endpoints', nowhere)
-    child.kill('SIGINT')
-    expect(await ended).toMatchObject({ code: 0 })
-    await eventually(() => expect(() => process.kill(seen.pid, 0)).toThrow(/ESRCH/))
-  })
-})
+    it('closes the window when it exits', async () => {
+      const { child, ended, seen } = await windowed('--endpoints', nowhere)
+      child.kill('SIGINT')
+      expect(await ended).toMatchObject({ code: 0 })
+      await eventually(() => expect(() => process.kill(seen.pid, 0)).toThrow(/ESRCH/))
+    })
+  },
+)
 
 describe('a browser host that cannot start', () => {
   it('reports which port is in use', async () => {

@@ -15,22 +15,25 @@ let folder: Awaited<ReturnType<typeof temporaryDataDir>>
 let till: TillDriver
 let foyer: FoyerDriver
 
-test.beforeAll('an open page reports that its till is unreachable, and resumes when the till is back', async ({ launch }) => {
-  folder = await temporaryDataDir()
-  const start = () => launch({ dataDir: folder.dataDir, demo: true, nodes: 1, isWindow: true })
-  till = await start()
-  const window = await visit()
-  foyer = await fitOut(till, {
-    [seated]: () => ({ start: new Date(tillsNow() + 3_600_000).toISOString(), doors: undefined }),
-    [standing]: ({ description }) => ({ description: `${description}\n${strange}`, visitorsCancel: true }),
-  })
-  await till.stop()
-  await expect(window.page.getByRole('alert')).toContainText('Staff reference: N1 at T01')
-  till = await start()
-  await expect(window.page.getByRole('alert')).toBeEmpty({ timeout: 60_000 })
-  await expect(window.button('Collect')).toBeVisible()
-  await window.page.close()
-})
+test.beforeAll(
+  'an open page reports that its till is unreachable, and resumes when the till is back',
+  async ({ launch }) => {
+    folder = await temporaryDataDir()
+    const start = () => launch({ dataDir: folder.dataDir, demo: true, nodes: 1, isWindow: true })
+    till = await start()
+    const window = await visit()
+    foyer = await fitOut(till, {
+      [seated]: () => ({ start: new Date(tillsNow() + 3_600_000).toISOString(), doors: undefined }),
+      [standing]: ({ description }) => ({ description: `${description}\n${strange}`, visitorsCancel: true }),
+    })
+    await till.stop()
+    await expect(window.page.getByRole('alert')).toContainText('Staff reference: N1 at T01')
+    till = await start()
+    await expect(window.page.getByRole('alert')).toBeEmpty({ timeout: 60_000 })
+    await expect(window.button('Collect')).toBeVisible()
+    await window.page.close()
+  },
+)
 
 test.afterAll(async () => {
   await till?.stop()
@@ -49,33 +52,29 @@ async function expectUsable(window: AudiencePage) {
   expect(await window.smallTargets()).toEqual([])
 }
 
-test(
-  'row 6: a customer finds events by word prefix, type, location and day',
-  byTouch(),
-  async () => {
-    const window = await visit()
-    const { page, cards } = window
-    await window.touch(page.getByRole('searchbox'))
-    for (const key of ['s', 'c', 'h', 'x', 'Delete', 'u']) await window.touch(key)
-    await expect(cards).toHaveText([new RegExp(seated)])
-    await expect(cards).toContainText('from €18.00')
-    await expectUsable(window)
-    // The page matches names locally, but only the till can search descriptions.
-    await page.getByRole('searchbox').fill('slow disc')
-    await expect(cards.filter({ hasNotText: standing })).toHaveCount(0)
-    await expect(cards.first()).toContainText(standing)
-    await window.touch('Hide the keyboard')
-    await window.touch('Show the whole programme')
+test('row 6: a customer finds events by word prefix, type, location and day', byTouch(), async () => {
+  const window = await visit()
+  const { page, cards } = window
+  await window.touch(page.getByRole('searchbox'))
+  for (const key of ['s', 'c', 'h', 'x', 'Delete', 'u']) await window.touch(key)
+  await expect(cards).toHaveText([new RegExp(seated)])
+  await expect(cards).toContainText('from €18.00')
+  await expectUsable(window)
+  // The page matches names locally, but only the till can search descriptions.
+  await page.getByRole('searchbox').fill('slow disc')
+  await expect(cards.filter({ hasNotText: standing })).toHaveCount(0)
+  await expect(cards.first()).toContainText(standing)
+  await window.touch('Hide the keyboard')
+  await window.touch('Show the whole programme')
 
-    await page.getByLabel('Type of event').selectOption('Concert')
-    await expect(cards.filter({ hasNotText: 'Concert' })).toHaveCount(0)
-    await window.choose('Today')
-    await expect(cards).toHaveText([new RegExp(seated)])
-    await page.getByLabel('Type of event').selectOption('')
-    await page.getByLabel('Location').selectOption('Cooperage')
-    await expect(cards).toHaveText([new RegExp(standing)])
-  },
-)
+  await page.getByLabel('Type of event').selectOption('Concert')
+  await expect(cards.filter({ hasNotText: 'Concert' })).toHaveCount(0)
+  await window.choose('Today')
+  await expect(cards).toHaveText([new RegExp(seated)])
+  await page.getByLabel('Type of event').selectOption('')
+  await page.getByLabel('Location').selectOption('Cooperage')
+  await expect(cards).toHaveText([new RegExp(standing)])
+})
 
 test(
   'buying the two best available seats for tonight takes four taps, even if each is a double tap',

@@ -3,7 +3,9 @@ import { expect, test } from '../fixtures'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('an admin backs up and restores, and sales made since the backup are recovered automatically', async ({ startTill }) => {
+test('an admin backs up and restores, and sales made since the backup are recovered automatically', async ({
+  startTill,
+}) => {
   test.slow()
   const till = await startTill({ demo: true })
   const page = await till.openWindow()

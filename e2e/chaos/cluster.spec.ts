@@ -92,7 +92,9 @@ test(
   },
 )
 
-test('an integrity check reports success in plain language, and identifies an inconsistent seat', async ({ till }) => {
+test('an integrity check reports success in plain language, and identifies an inconsistent seat', async ({
+  till,
+}) => {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()

@@ -10,7 +10,10 @@ import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 /** Kills the till during a sale (two adults, paid with €30) that has not reached the cluster. */
-async function dieInSale(till: TillDriver, line: Awaited<ReturnType<typeof brokenLine>>): Promise<CounterPage> {
+async function dieInSale(
+  till: TillDriver,
+  line: Awaited<ReturnType<typeof brokenLine>>,
+): Promise<CounterPage> {
   const counter = await openCounter(till)
   await counter.openEvent('The Big Céilí')
   line.proxy.stall('requests')

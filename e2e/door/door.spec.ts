@@ -172,7 +172,9 @@ test('an usher scans, overrides and finds a party by keyboard, and a phone can s
   await expect(page.getByRole('row', { name: /Admitted twice.*let in anyway · Nora / })).toBeVisible()
 })
 
-test('Front of house selects a card by its title, and remembers the chosen day', async ({ counter: { page } }) => {
+test('Front of house selects a card by its title, and remembers the chosen day', async ({
+  counter: { page },
+}) => {
   const tonight = page.getByRole('link', { name: 'Front of house' })
   const day = page.getByRole('heading', { level: 1, name: /\d/ })
   await tonight.click()

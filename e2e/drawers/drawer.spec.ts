@@ -150,85 +150,93 @@ test(
   },
 )
 
-test('a card payment confirmed during the count appears on that shift’s report', inSoak, async ({ startTill }) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const counter = await openCounter(till)
-  const { page, tender } = counter
-  const { press } = countKeys(page)
-  const toDrawer = () => page.getByRole('link', { name: 'Cash drawer', exact: true }).click()
-  await counter.openEvent('Night Freight')
-  await press('Alt+s')
-  await expect(page.getByLabel('Float')).toBeFocused()
-  await press('Enter')
-  await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
-  await press('F1', 'F9')
-  await expect(tender).toContainText('into the card terminal')
-
-  await toDrawer()
-  await page.getByRole('button', { name: /^Count and close/ }).click()
-  await expect(page.getByText('Card payment pending')).toBeVisible()
-  await page.getByLabel('€50', { exact: true }).fill('3')
-  await expect(page.getByRole('link', { name: /^Drawer 1/ }).first()).toContainText('Paused')
-  const colleague = await till.openWindow()
-  await new SignInPage(colleague).signInAs('manager')
-  await colleague.getByRole('link', { name: 'Cash drawer', exact: true }).click()
-  await expect(colleague.getByRole('heading', { name: 'Drawer 1' })).toBeVisible()
-  await press('Control+Enter')
-  await expect(page.getByText('A card payment is still pending. If you compare now')).toBeVisible()
-  await press('Escape', 'F6')
-  await tender
-    .getByRole('button', { name: /charged/i })
-    .first()
-    .click()
-  await expect(counter.lastSale).toContainText('by card')
-  await toDrawer()
-  await expect(page.getByRole('main')).toContainText('By card€16.00')
-})
-
-test('a queried amount can be typed over, and an abandoned action is reported', inSoak, async ({ startTill }) => {
-  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
-  const { page } = counter
-  const { press } = countKeys(page)
-  const line = page.getByRole('region', { name: 'Cash drawer' })
-  const float = page.getByLabel('Float')
-  const correctIt = page.getByRole('button', { name: /^Correct it/ })
-  await counter.openEvent('Night Freight')
-  await press('Alt+s')
-  await expect(float).toBeFocused()
-  for (const answer of [['Escape'], []]) {
-    await float.fill('15000')
+test(
+  'a card payment confirmed during the count appears on that shift’s report',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till)
+    const { page, tender } = counter
+    const { press } = countKeys(page)
+    const toDrawer = () => page.getByRole('link', { name: 'Cash drawer', exact: true }).click()
+    await counter.openEvent('Night Freight')
+    await press('Alt+s')
+    await expect(page.getByLabel('Float')).toBeFocused()
     await press('Enter')
-    await expect(correctIt).toBeVisible()
-    await press(...answer, ...'180')
-    await expect(float).toHaveValue('180')
-  }
+    await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+    await press('F1', 'F9')
+    await expect(tender).toContainText('into the card terminal')
 
-  await press('F1')
-  await expect(line).toContainText('The shift was not started.')
-  await press('Alt+s')
-  await expect(float).toBeFocused()
-  await press('Enter')
-  await expect(line).toContainText('Shift started')
+    await toDrawer()
+    await page.getByRole('button', { name: /^Count and close/ }).click()
+    await expect(page.getByText('Card payment pending')).toBeVisible()
+    await page.getByLabel('€50', { exact: true }).fill('3')
+    await expect(page.getByRole('link', { name: /^Drawer 1/ }).first()).toContainText('Paused')
+    const colleague = await till.openWindow()
+    await new SignInPage(colleague).signInAs('manager')
+    await colleague.getByRole('link', { name: 'Cash drawer', exact: true }).click()
+    await expect(colleague.getByRole('heading', { name: 'Drawer 1' })).toBeVisible()
+    await press('Control+Enter')
+    await expect(page.getByText('A card payment is still pending. If you compare now')).toBeVisible()
+    await press('Escape', 'F6')
+    await tender
+      .getByRole('button', { name: /charged/i })
+      .first()
+      .click()
+    await expect(counter.lastSale).toContainText('by card')
+    await toDrawer()
+    await expect(page.getByRole('main')).toContainText('By card€16.00')
+  },
+)
 
-  await page.getByRole('link', { name: 'Cash drawer', exact: true }).click()
-  await page.getByRole('button', { name: /^Cash out/ }).click()
-  await page.getByLabel('Amount').fill('1,000')
-  await press('Enter')
-  await expect(page.getByText('such as 1000 or 12.50')).toBeVisible()
-  await page.getByLabel('Amount').fill('60')
-  await page.getByLabel('Reason').fill('Flowers')
-  await page.getByLabel(/PIN/).fill('1234')
-  await press('Enter')
-  await expect(page.getByText('Petty cash: €60.00')).toBeVisible()
-  await expect(
-    page
-      .getByRole('row', { name: /Flowers/ })
-      .getByRole('cell')
-      .first(),
-  ).toHaveText(/^\d+$/)
-  await expect(page.getByText('A manager can reverse it under Reports → The day.')).toHaveCount(2)
-  await expect(page.getByRole('button', { name: /^Reverse/ })).toHaveCount(0)
-})
+test(
+  'a queried amount can be typed over, and an abandoned action is reported',
+  inSoak,
+  async ({ startTill }) => {
+    const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+    const { page } = counter
+    const { press } = countKeys(page)
+    const line = page.getByRole('region', { name: 'Cash drawer' })
+    const float = page.getByLabel('Float')
+    const correctIt = page.getByRole('button', { name: /^Correct it/ })
+    await counter.openEvent('Night Freight')
+    await press('Alt+s')
+    await expect(float).toBeFocused()
+    for (const answer of [['Escape'], []]) {
+      await float.fill('15000')
+      await press('Enter')
+      await expect(correctIt).toBeVisible()
+      await press(...answer, ...'180')
+      await expect(float).toHaveValue('180')
+    }
+
+    await press('F1')
+    await expect(line).toContainText('The shift was not started.')
+    await press('Alt+s')
+    await expect(float).toBeFocused()
+    await press('Enter')
+    await expect(line).toContainText('Shift started')
+
+    await page.getByRole('link', { name: 'Cash drawer', exact: true }).click()
+    await page.getByRole('button', { name: /^Cash out/ }).click()
+    await page.getByLabel('Amount').fill('1,000')
+    await press('Enter')
+    await expect(page.getByText('such as 1000 or 12.50')).toBeVisible()
+    await page.getByLabel('Amount').fill('60')
+    await page.getByLabel('Reason').fill('Flowers')
+    await page.getByLabel(/PIN/).fill('1234')
+    await press('Enter')
+    await expect(page.getByText('Petty cash: €60.00')).toBeVisible()
+    await expect(
+      page
+        .getByRole('row', { name: /Flowers/ })
+        .getByRole('cell')
+        .first(),
+    ).toHaveText(/^\d+$/)
+    await expect(page.getByText('A manager can reverse it under Reports → The day.')).toHaveCount(2)
+    await expect(page.getByRole('button', { name: /^Reverse/ })).toHaveCount(0)
+  },
+)
 
 test(
   'an outstanding card refund shows at cash-up, and causes no discrepancy when it is paid later',

@@ -1,6 +1,9 @@
 import type { ElectronApplication, JSHandle, Page } from '@playwright/test'
 
-type MainProcessCallback<Subject, Argument, Result> = (subject: Subject, argument: Argument) => Result | Promise<Result>
+type MainProcessCallback<Subject, Argument, Result> = (
+  subject: Subject,
+  argument: Argument,
+) => Result | Promise<Result>
 
 /**
  * Playwright's `evaluate` interrupts a busy main process, and V8 may then garbage-collect the result before it is sent.
@@ -35,7 +38,10 @@ export async function keptInMain<Subject, Argument = undefined>(
 }
 
 /** The window that shows `page`. */
-export async function windowOf(app: ElectronApplication, page: Page): Promise<MainProcessHandle<Electron.BrowserWindow>> {
+export async function windowOf(
+  app: ElectronApplication,
+  page: Page,
+): Promise<MainProcessHandle<Electron.BrowserWindow>> {
   const session = await app.context().newCDPSession(page)
   const { targetInfo } = await session.send('Target.getTargetInfo')
   await session.detach()

@@ -7,7 +7,11 @@ import type { TillDriver } from './till'
  * Opens an invitation on 127.0.0.1 (an option the page does not offer), so that nothing is sent over the network.
  * @returns the code shown on the open tills page
  */
-export async function inviteOnLoopback(till: TillDriver, page: Page, { keepsData = false } = {}): Promise<string> {
+export async function inviteOnLoopback(
+  till: TillDriver,
+  page: Page,
+  { keepsData = false } = {},
+): Promise<string> {
   const line = await secondLine(till, page)
   await line.terminal.session.signIn({ username: 'fergal', password: demoPassword.admin })
   await line.terminal.invitations.invite({ address: '127.0.0.1', keepsData })

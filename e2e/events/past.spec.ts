@@ -1,7 +1,9 @@
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 
-test('going back from a past event returns to the past events list and keeps the search', async ({ till }) => {
+test('going back from a past event returns to the past events list and keeps the search', async ({
+  till,
+}) => {
   const { page } = await openCounter(till, 'manager')
   await page.evaluate(() => location.assign('#/manage/events'))
   const past = page.getByRole('button', { name: 'Past', exact: true })

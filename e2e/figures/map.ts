@@ -159,7 +159,9 @@ async function openPage(browser: Browser, terminal: RecordedTerminal) {
       }
     }
     const look = () => {
-      const canvas = [...document.querySelectorAll('canvas')].some(canvas => canvas.style.visibility === 'visible')
+      const canvas = [...document.querySelectorAll('canvas')].some(
+        canvas => canvas.style.visibility === 'visible',
+      )
       if (canvas && document.querySelector('[role="option"][id^="seat-"]')) performance.mark('sellable')
       else requestAnimationFrame(look)
     }

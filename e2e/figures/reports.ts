@@ -12,7 +12,6 @@ import { SignInPage } from '../pages/sign-in-page'
 import type { Figure } from './figure'
 import { quantile } from './statistics'
 
-
 /** A screen has finished rendering when it has a heading, shows no spinner, and has not changed for this long. */
 const quietMs = 600
 

@@ -2,9 +2,7 @@ import { savedFile } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a manager pastes a hall, answers the prompt, exports the hall and reimports it', async ({
-  till,
-}) => {
+test('a manager pastes a hall, answers the prompt, exports the hall and reimports it', async ({ till }) => {
   const page = await till.openWindow()
   const hall = 'Αίθουσα Β'
   const choose = async (name: string, content: string) => {

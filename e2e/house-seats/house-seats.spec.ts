@@ -10,7 +10,9 @@ import { openCounter } from '../pages/counter-page'
 
 const goTo = (page: Page, path: string) => page.evaluate(`location.hash = '${path}'`)
 
-test('a manager holds seats and creates a guest list, and a cashier sells a held seat', async ({ startTill }) => {
+test('a manager holds seats and creates a guest list, and a cashier sells a held seat', async ({
+  startTill,
+}) => {
   const till = await startTill({ demo: true, nodes: 1 })
   const keys = connectTo(till.endpoints)
   await using office = await startTerminal(

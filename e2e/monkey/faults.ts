@@ -125,7 +125,10 @@ export const faults: Readonly<Record<string, InjectedBug>> = {
 }
 
 /** Returns the source with the bug applied. @throws Error unless the text to replace occurs exactly once */
-export async function withFault({ file, now, was }: InjectedBug['edits'][number], root = project): Promise<string> {
+export async function withFault(
+  { file, now, was }: InjectedBug['edits'][number],
+  root = project,
+): Promise<string> {
   const source = await readFile(join(root, file), 'utf8')
   const parts = source.split(now)
   if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} times: ${now}`)
@@ -133,7 +136,9 @@ export async function withFault({ file, now, was }: InjectedBug['edits'][number]
 }
 
 /** Builds a copy of the application with the bug applied. Use `hostScript` to start it. */
-export async function buildWith(fault: InjectedBug): Promise<{ hostScript: string; remove(): Promise<void> }> {
+export async function buildWith(
+  fault: InjectedBug,
+): Promise<{ hostScript: string; remove(): Promise<void> }> {
   const copy = await mkdtemp(join(tmpdir(), 'box-office-fault-'))
   const parts = ['electron', 'shared', 'renderer', 'resources', 'package.json']
   const configurations = [

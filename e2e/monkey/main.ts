@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { launchLightBrowser } from '../drivers/browser-host'
 import { type Evening, monkeyEvening } from './evening'
-import { buildWith, type InjectedBug, faults } from './faults'
+import { buildWith, faults, type InjectedBug } from './faults'
 import { pressesOf } from './press'
 
 const usage = `npm run restless -- [flags]

@@ -54,7 +54,8 @@ function keepsWords({ before, now, presses, promised }: MonkeyTransition): strin
     const end = text.slice(-3)
     const fields = now.glance.fields.filter(
       ({ label, value }) =>
-        value.endsWith(end) && !before.glance.fields.some(field => field.label === label && field.value === value),
+        value.endsWith(end) &&
+        !before.glance.fields.some(field => field.label === label && field.value === value),
     )
     const stray = fields.find(({ label }) => promised?.field && label !== promised.field.label) ?? fields[1]
     if (stray) return `“${text}” was typed, and “${stray.value}” stands in “${stray.label}”`

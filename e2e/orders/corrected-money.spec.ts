@@ -80,10 +80,7 @@ test('an exchange shows its card refund reminder only until the refund is confir
   await expect(page.getByText('is refunded to the card')).toBeHidden()
 })
 
-test('the card refund reminder reappears after a power cut, with a warning', async ({
-  till,
-  startTill,
-}) => {
+test('the card refund reminder reappears after a power cut, with a warning', async ({ till, startTill }) => {
   const folder = await temporaryDataDir()
   const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
   const title = 'Refund €16.00 at the card terminal'

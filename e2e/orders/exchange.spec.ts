@@ -152,25 +152,29 @@ test(
   },
 )
 
-test('the difference is refunded to a gift card with supervisor approval', inSoak, async ({ counter, till }) => {
-  await setPin(till, '4711')
-  const keys = await giveGiftCard(till, 'GIFTBACK')
-  keys.close()
-  const { number } = await sell(counter, front, 1)
-  const { exchange } = await beginExchange(counter, number)
-  await take(counter, back)
-  await counter.expectTotal('€8.00')
-  await counter.page.keyboard.press('Alt+g')
-  await counter.tender.getByRole('textbox').fill('GIFTBACK')
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('form', { name: 'Supervisor approval needed' })).toBeVisible()
-  await counter.page.keyboard.type('4711')
-  await counter.page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('€8.00 is refunded to the gift card')
-  expect((await storedOrder(till, number)).refunds).toMatchObject([
-    { method: 'gift', reference: 'GIFTBACK', amountMinor: 8_00 },
-  ])
-})
+test(
+  'the difference is refunded to a gift card with supervisor approval',
+  inSoak,
+  async ({ counter, till }) => {
+    await setPin(till, '4711')
+    const keys = await giveGiftCard(till, 'GIFTBACK')
+    keys.close()
+    const { number } = await sell(counter, front, 1)
+    const { exchange } = await beginExchange(counter, number)
+    await take(counter, back)
+    await counter.expectTotal('€8.00')
+    await counter.page.keyboard.press('Alt+g')
+    await counter.tender.getByRole('textbox').fill('GIFTBACK')
+    await counter.page.keyboard.press('Enter')
+    await expect(counter.basket.getByRole('form', { name: 'Supervisor approval needed' })).toBeVisible()
+    await counter.page.keyboard.type('4711')
+    await counter.page.keyboard.press('Enter')
+    await expect(exchange.done(1)).toContainText('€8.00 is refunded to the gift card')
+    expect((await storedOrder(till, number)).refunds).toMatchObject([
+      { method: 'gift', reference: 'GIFTBACK', amountMinor: 8_00 },
+    ])
+  },
+)
 
 test('an abandoned exchange changes nothing and releases its seats', inSoak, async ({ counter, till }) => {
   const { number } = await sell(counter, back, 1)
@@ -207,7 +211,10 @@ test('a sale in progress takes priority, and the exchange survives a reload', as
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 })
 
-test('an exchange paid by card completes once the card terminal has charged the difference', async ({ counter, till }) => {
+test('an exchange paid by card completes once the card terminal has charged the difference', async ({
+  counter,
+  till,
+}) => {
   const { number } = await sell(counter, back, 1)
   const { exchange } = await beginExchange(counter, number)
   await take(counter, front)

@@ -36,7 +36,9 @@ test('a deposit after a declined card shows its change, and its collection canno
   )
 })
 
-test('Enter neither releases nor voids a whole order when only part of it is selected', async ({ counter }) => {
+test('Enter neither releases nor voids a whole order when only part of it is selected', async ({
+  counter,
+}) => {
   const { page, lastSale } = counter
   const { acts } = new OrdersPage(page)
   const { press } = countKeys(page)
@@ -80,7 +82,9 @@ test('F9 refunds to the card, and a key that the form does not support shows a m
   await expect(confirm).toContainText('Refund €16.00 by card')
 })
 
-test('a key pressed straight after a digit applies to the ticket that the digit selected', async ({ till }) => {
+test('a key pressed straight after a digit applies to the ticket that the digit selected', async ({
+  till,
+}) => {
   const counter = await openCounter(till, 'manager')
   const { page } = counter
   const { acts } = new OrdersPage(page)

@@ -9,7 +9,9 @@ async function shownBy(page: Page, act: () => Promise<unknown>) {
   return { name, pages: bytes.toString('latin1').match(/\/Type \/Page\b/g)?.length }
 }
 
-test('one key opens the tickets as a document for a customer who wants them by email', async ({ counter }) => {
+test('one key opens the tickets as a document for a customer who wants them by email', async ({
+  counter,
+}) => {
   const { page } = counter
   await counter.openEvent('Night Freight')
   for (const key of ['F1', 'F1', 'Enter']) await page.keyboard.press(key)

@@ -10,24 +10,20 @@ import { openCounter } from '../pages/counter-page'
 import { ReportsPage } from '../pages/reports-page'
 import { SettingsPage } from '../pages/settings-page'
 
-test(
-  'a counter sale appears live in the overview',
-  mainJourney,
-  async ({ till, counter }) => {
-    const manager = await openCounter(till, 'manager')
-    const reports = new ReportsPage(manager.page)
-    await reports.open()
-    await expect(manager.page.getByText(/^As of/)).toBeVisible()
-    const before = await reports.figure('Tickets')
+test('a counter sale appears live in the overview', mainJourney, async ({ till, counter }) => {
+  const manager = await openCounter(till, 'manager')
+  const reports = new ReportsPage(manager.page)
+  await reports.open()
+  await expect(manager.page.getByText(/^As of/)).toBeVisible()
+  const before = await reports.figure('Tickets')
 
-    await counter.openEvent('Night Freight')
-    for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
-    await counter.orderNumber()
+  await counter.openEvent('Night Freight')
+  for (const key of ['F1', 'F1', 'Enter']) await counter.page.keyboard.press(key)
+  await counter.orderNumber()
 
-    await expect.poll(() => reports.figure('Tickets')).toBe(before + 2)
-    await manager.page.close()
-  },
-)
+  await expect.poll(() => reports.figure('Tickets')).toBe(before + 2)
+  await manager.page.close()
+})
 
 test(
   'a row opens its details by mouse and by keyboard, and the URL reflects the choice',
@@ -168,7 +164,9 @@ test('a seat on the plan shows when it was sold, and announces this to screen re
   await page.close()
 })
 
-test('reports are exported as files, both manually and automatically at the end of the day', async ({ till }) => {
+test('reports are exported as files, both manually and automatically at the end of the day', async ({
+  till,
+}) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()

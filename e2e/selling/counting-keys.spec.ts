@@ -40,7 +40,9 @@ test.describe('standing places, keyboard only', () => {
     expect(sold).toBe(2)
   })
 
-  test('two adults paid with €50 takes five keys, and the change stays visible during the next sale', async ({ counter }) => {
+  test('two adults paid with €50 takes five keys, and the change stays visible during the next sale', async ({
+    counter,
+  }) => {
     await counter.openEvent(standing)
     expect(await press(counter, 'F1', 'F1', '5', '0', 'Enter')).toBe(5)
     await expect(counter.lastSale).toContainText('€18.00')

@@ -12,8 +12,10 @@ interface KeyboardCounter {
   press(...keys: string[]): Promise<void>
 }
 
-const held = ({ counter }: KeyboardCounter, count: number) => expect.poll(() => counter.seatsHeld()).toHaveLength(count)
-const form = ({ counter }: KeyboardCounter, label: string) => expect(counter.page.getByLabel(label)).toBeVisible()
+const held = ({ counter }: KeyboardCounter, count: number) =>
+  expect.poll(() => counter.seatsHeld()).toHaveLength(count)
+const form = ({ counter }: KeyboardCounter, label: string) =>
+  expect(counter.page.getByLabel(label)).toBeVisible()
 
 /**
  * Tested elsewhere, because they need an offline printer (printing.spec), an edited event (odd-keys.spec), merchandise
@@ -32,7 +34,10 @@ const elsewhere = [
 ] as const
 
 /** One check for each command in the key table. Each starts with two seats in the basket unless it needs different ones. */
-const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: KeyboardCounter) => Promise<void>> = {
+const seen: Record<
+  Exclude<KeyCommandName, (typeof elsewhere)[number]>,
+  (desk: KeyboardCounter) => Promise<void>
+> = {
   async price({ counter, press }) {
     await counter.openEvent(standing)
     for (const [at, price] of prices.entries()) {
@@ -91,13 +96,17 @@ const seen: Record<Exclude<KeyCommandName, (typeof elsewhere)[number]>, (desk: K
     await expect(counter.basket.getByText(/· Zone B$/)).toHaveCount(2)
     const first = await counter.seatsHeld()
     await press('Alt+b')
-    await expect.poll(async () => (await counter.seatsHeld()).filter(seat => first.includes(seat))).toEqual([])
+    await expect
+      .poll(async () => (await counter.seatsHeld()).filter(seat => first.includes(seat)))
+      .toEqual([])
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
   async bestBefore({ counter, press }) {
     const second = await counter.seatsHeld()
     await press('Shift+ArrowLeft')
-    await expect.poll(async () => (await counter.seatsHeld()).filter(seat => second.includes(seat))).toEqual([])
+    await expect
+      .poll(async () => (await counter.seatsHeld()).filter(seat => second.includes(seat)))
+      .toEqual([])
     await expect.poll(() => counter.seatsHeld()).toHaveLength(2)
   },
   async zoom({ counter, press }) {

@@ -71,24 +71,28 @@ test('Enter goes to an open form, and does not make a cash sale', inSoak, async 
   await expect(counter.basket).toContainText('The basket is empty')
 })
 
-test('only one form is open at a time, so a discount closes the split payment form', inSoak, async ({ counter }) => {
-  await counter.openEvent(event)
-  const { page, tender } = counter
-  await page.keyboard.press('F1')
-  await expect(page.getByText('takes exact cash')).toBeVisible()
-  await page.keyboard.press('F10')
-  await expect(page.getByLabel('Payment amount')).toBeFocused()
-  await expect(page.getByText('takes exact cash')).toBeHidden()
-  await page.keyboard.press('Control+ArrowDown')
-  await expect(page.getByLabel('Customer name')).toBeFocused()
-  await expect(tender.getByRole('button', { name: /^Split/ })).toBeVisible()
-  await page.keyboard.press('F10')
-  await expect(page.getByLabel('Customer name')).toBeHidden()
-  await page.keyboard.press('Escape')
-  await expect(page.getByLabel('Customer name')).toBeHidden()
-  await page.keyboard.press('Escape')
-  await expect(counter.basket).toContainText('The basket is empty')
-})
+test(
+  'only one form is open at a time, so a discount closes the split payment form',
+  inSoak,
+  async ({ counter }) => {
+    await counter.openEvent(event)
+    const { page, tender } = counter
+    await page.keyboard.press('F1')
+    await expect(page.getByText('takes exact cash')).toBeVisible()
+    await page.keyboard.press('F10')
+    await expect(page.getByLabel('Payment amount')).toBeFocused()
+    await expect(page.getByText('takes exact cash')).toBeHidden()
+    await page.keyboard.press('Control+ArrowDown')
+    await expect(page.getByLabel('Customer name')).toBeFocused()
+    await expect(tender.getByRole('button', { name: /^Split/ })).toBeVisible()
+    await page.keyboard.press('F10')
+    await expect(page.getByLabel('Customer name')).toBeHidden()
+    await page.keyboard.press('Escape')
+    await expect(page.getByLabel('Customer name')).toBeHidden()
+    await page.keyboard.press('Escape')
+    await expect(counter.basket).toContainText('The basket is empty')
+  },
+)
 
 test('continuing to sell after Ctrl+Z undoes nothing', inSoak, async ({ counter }) => {
   await counter.openEvent(event)
@@ -106,19 +110,23 @@ test('continuing to sell after Ctrl+Z undoes nothing', inSoak, async ({ counter 
   await expect(counter.basket).not.toContainText('was undone')
 })
 
-test('a key held down counts as one press, and a double Enter makes one sale', inSoak, async ({ counter }) => {
-  await counter.openEvent(event)
-  const { page } = counter
-  const before = await counter.placesLeft()
-  for (let n = 0; n < 5; n++) await page.keyboard.down('F1')
-  await page.keyboard.up('F1')
-  await counter.expectTotal('€16.00')
-  for (let n = 0; n < 5; n++) await page.keyboard.down('Enter')
-  await page.keyboard.up('Enter')
-  await page.keyboard.press('Enter')
-  await counter.orderNumber()
-  await expect.poll(() => counter.placesLeft()).toBe(before - 1)
-})
+test(
+  'a key held down counts as one press, and a double Enter makes one sale',
+  inSoak,
+  async ({ counter }) => {
+    await counter.openEvent(event)
+    const { page } = counter
+    const before = await counter.placesLeft()
+    for (let n = 0; n < 5; n++) await page.keyboard.down('F1')
+    await page.keyboard.up('F1')
+    await counter.expectTotal('€16.00')
+    for (let n = 0; n < 5; n++) await page.keyboard.down('Enter')
+    await page.keyboard.up('Enter')
+    await page.keyboard.press('Enter')
+    await counter.orderNumber()
+    await expect.poll(() => counter.placesLeft()).toBe(before - 1)
+  },
+)
 
 test(
   'after clicking back from another screen, the next Enter completes the sale',
@@ -145,24 +153,20 @@ test(
   },
 )
 
-test(
-  'Esc in the new customer form goes back one step and keeps the basket',
-  inSoak,
-  async ({ counter }) => {
-    await counter.openEvent(event)
-    const { page } = counter
-    await page.keyboard.press('F1')
-    await page.getByRole('button', { name: 'Add a customer' }).click()
-    await page.keyboard.type('Nobody Yet')
-    await page.keyboard.press('Enter')
-    await expect(page.getByLabel('Email (optional)')).toBeFocused()
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('combobox', { name: 'Name, email or phone' })).toBeFocused()
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('button', { name: 'Add a customer' })).toBeVisible()
-    await counter.expectTotal('€16.00')
-  },
-)
+test('Esc in the new customer form goes back one step and keeps the basket', inSoak, async ({ counter }) => {
+  await counter.openEvent(event)
+  const { page } = counter
+  await page.keyboard.press('F1')
+  await page.getByRole('button', { name: 'Add a customer' }).click()
+  await page.keyboard.type('Nobody Yet')
+  await page.keyboard.press('Enter')
+  await expect(page.getByLabel('Email (optional)')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('combobox', { name: 'Name, email or phone' })).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('button', { name: 'Add a customer' })).toBeVisible()
+  await counter.expectTotal('€16.00')
+})
 
 test(
   'a price change on a ticket in the basket is flagged before the sale, and the ticket sells at the price the customer accepts',

@@ -89,9 +89,7 @@ test.describe('touch only, on the seating plan', byTouch(), () => {
     await page.close()
   })
 
-  test('a long press on a seat shows the same details as hovering, and selects nothing', async ({
-    till,
-  }) => {
+  test('a long press on a seat shows the same details as hovering, and selects nothing', async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
     const { page } = counter
     const session = await page.context().newCDPSession(page)

@@ -114,7 +114,9 @@ test('keyboard only: navigate, zoom, select a seat and select a range', async ({
   const map = counter.page.getByRole('listbox', { name: /Balcony/ })
   await map.focus()
   const current = () =>
-    map.evaluate(element => document.getElementById(element.getAttribute('aria-activedescendant') ?? '')?.ariaLabel)
+    map.evaluate(
+      element => document.getElementById(element.getAttribute('aria-activedescendant') ?? '')?.ariaLabel,
+    )
   await counter.page.keyboard.press('Home')
   await counter.page.keyboard.press('ArrowRight')
   expect(await current()).toContain('Balcony, row S, seat 2')
@@ -130,7 +132,9 @@ test('keyboard only: navigate, zoom, select a seat and select a range', async ({
   await counter.empty()
 })
 
-test('hovering over a blocked seat shows the reason, which is also available to screen readers', async ({ counter }) => {
+test('hovering over a blocked seat shows the reason, which is also available to screen readers', async ({
+  counter,
+}) => {
   await counter.openEvent(event)
   await counter.goToRow('Stalls centre, row F')
   const seat = counter.seat('9')

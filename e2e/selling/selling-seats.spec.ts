@@ -32,7 +32,10 @@ test(
   },
 )
 
-test('clicking a seat again or pressing Esc immediately makes it available to everyone', async ({ counter, till }) => {
+test('clicking a seat again or pressing Esc immediately makes it available to everyone', async ({
+  counter,
+  till,
+}) => {
   const second = await openCounter(till, 'manager')
   for (const window of [counter, second]) {
     await window.openEvent(event)

@@ -78,7 +78,9 @@ test(
   },
 )
 
-test('digits followed immediately by letters go to the search, and are not treated as cash', async ({ counter }) => {
+test('digits followed immediately by letters go to the search, and are not treated as cash', async ({
+  counter,
+}) => {
   const { page, tender } = counter
   const search = page.getByRole('dialog', { name: 'Search' })
   await counter.openEvent('The Salt Road')

@@ -289,29 +289,33 @@ test('insufficient, negative and absurd amounts sell nothing and lose nothing', 
   await counter.expectTotal('€16.00')
 })
 
-test('a simulated card terminal can approve, decline or fail to respond', inSoak, async ({ counter, till }) => {
-  const { page } = counter
-  const office = await till.openWindow()
-  await new SignInPage(office).signInAs('manager')
-  const settings = new SettingsPage(office)
-  await settings.open()
-  await settings.askCards('Simulated terminal for training')
-  await expect(page.getByText('Training card terminal: no card is charged')).toBeVisible()
-  await counter.openEvent(event)
-  await page.keyboard.press('F1')
-  await page.keyboard.press('F9')
-  await expect(page.getByText('Waiting for a card payment of €16.00')).toBeVisible()
-  await page.getByRole('button', { name: /^Declined/ }).click()
-  await page.getByRole('button', { name: /^Retry card/ }).click()
-  await page.getByRole('button', { name: /^No response/ }).click()
-  await page.keyboard.press('Alt+n')
-  await page.keyboard.press('F9')
-  await page.getByRole('button', { name: /^Approve/ }).click()
-  await expect(counter.lastSale).toContainText('Last sale, paid')
-  await settings.askCards('Standalone card terminal')
-  await expect(page.getByText('Training card terminal')).toBeHidden()
-  await office.close()
-})
+test(
+  'a simulated card terminal can approve, decline or fail to respond',
+  inSoak,
+  async ({ counter, till }) => {
+    const { page } = counter
+    const office = await till.openWindow()
+    await new SignInPage(office).signInAs('manager')
+    const settings = new SettingsPage(office)
+    await settings.open()
+    await settings.askCards('Simulated terminal for training')
+    await expect(page.getByText('Training card terminal: no card is charged')).toBeVisible()
+    await counter.openEvent(event)
+    await page.keyboard.press('F1')
+    await page.keyboard.press('F9')
+    await expect(page.getByText('Waiting for a card payment of €16.00')).toBeVisible()
+    await page.getByRole('button', { name: /^Declined/ }).click()
+    await page.getByRole('button', { name: /^Retry card/ }).click()
+    await page.getByRole('button', { name: /^No response/ }).click()
+    await page.keyboard.press('Alt+n')
+    await page.keyboard.press('F9')
+    await page.getByRole('button', { name: /^Approve/ }).click()
+    await expect(counter.lastSale).toContainText('Last sale, paid')
+    await settings.askCards('Standalone card terminal')
+    await expect(page.getByText('Training card terminal')).toBeHidden()
+    await office.close()
+  },
+)
 
 test('every tender form passes axe', inSoak, async ({ counter }) => {
   const { page } = counter

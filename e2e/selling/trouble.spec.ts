@@ -155,7 +155,9 @@ test(
   },
 )
 
-test('another sale’s pending card cannot be resolved in the middle of a split payment', async ({ counter }) => {
+test('another sale’s pending card cannot be resolved in the middle of a split payment', async ({
+  counter,
+}) => {
   const { tender, basket } = counter
   const { press } = countKeys(counter.page)
   const answer = basket.getByRole('button', { name: 'Resolve', exact: true })

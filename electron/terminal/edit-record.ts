@@ -27,7 +27,10 @@ interface RecordEdit<Value> {
  * The change to the record. A value of `undefined` removes it. Without an action nothing is written, unless `unrecorded`
  * is set.
  */
-export type RecordChange<Value> = { value: Value } & ({ action?: never; unrecorded?: true } | (AuditAction & EditExtras))
+export type RecordChange<Value> = { value: Value } & (
+  | { action?: never; unrecorded?: true }
+  | (AuditAction & EditExtras)
+)
 
 interface EditExtras {
   /** Additional compares. */

@@ -166,7 +166,11 @@ async function startWays(cluster: TestCluster) {
 }
 
 describe('a till stops with the correct status within three seconds, and resumes automatically', () => {
-  const stopped: [string, ObservedPhase, (cluster: TestCluster, ways: FaultProxy[]) => Promise<() => unknown>][] = [
+  const stopped: [
+    string,
+    ObservedPhase,
+    (cluster: TestCluster, ways: FaultProxy[]) => Promise<() => unknown>,
+  ][] = [
     [
       'two of three nodes freeze',
       'no-quorum',

@@ -20,6 +20,9 @@ it.each([
     new ClusterFailure('refused', 'request is too large'),
     { code: 'CLUSTER_REFUSED', data: { why: 'not-accepted' } },
   ],
-])('reports the cluster’s actual error, never a lost quorum when etcd rejected the request: %s', (failure, refusal) => {
-  expect(refusalOf(failure)).toMatchObject(refusal)
-})
+])(
+  'reports the cluster’s actual error, never a lost quorum when etcd rejected the request: %s',
+  (failure, refusal) => {
+    expect(refusalOf(failure)).toMatchObject(refusal)
+  },
+)

@@ -1,6 +1,6 @@
 import { keyspace, type StoredTerminal } from '../data/keyspace'
 import type { Actor } from './audit-log'
-import { type RecordChange, type EditOptions, editRecord, found } from './edit-record'
+import { type EditOptions, editRecord, found, type RecordChange } from './edit-record'
 
 /** Edits a till's permanent record. @throws Refusal `NOT_FOUND`, and those of `editRecord` */
 export function editTill(

@@ -7,16 +7,15 @@ import { holdersOf } from '../features/computers/holders'
 import { useComputers } from '../stores/computers'
 import { useMissing } from '../stores/missing'
 import { useUser } from '../stores/session'
+import { useTimeZone } from '../stores/terminal'
 import { Dot, type Tone } from '../ui/chip'
 import { classes } from '../ui/classes'
+import { clockTime } from '../ui/dates'
 import { floatingLook } from '../ui/floating-look'
+import { loadedLater, Nothing } from '../ui/loaded-later'
 import { appText } from '../ui/text'
 import { type ClusterState, useClusterState } from './cluster-state'
 import { NodesPanel } from './nodes-panel'
-import { loadedLater, Nothing } from '../ui/loaded-later'
-import { useTimeZone } from '../stores/terminal'
-import { clockTime } from '../ui/dates'
-
 
 const ReadyButton = loadedLater(
   'ReadyButton',

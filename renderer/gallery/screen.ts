@@ -1,14 +1,14 @@
 /** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
 import './fonts.css'
-import { knownLanguage } from '#shared/base/language'
-import type { KioskState } from '../features/audience/state/visit'
-import { connectBy } from '../transport'
-import { answersIn, recordingFor } from './answers'
 import { type AnyContractProcedure, getEventIteratorSchemaDetails } from '@orpc/contract'
-import { type z } from 'zod'
+import type { z } from 'zod'
+import { knownLanguage } from '#shared/base/language'
 import { contract } from '#shared/contract/index'
 import { Refusal } from '#shared/contract/refusals'
-import { type TransportConnection } from '../transport/line'
+import type { KioskState } from '../features/audience/state/visit'
+import { connectBy } from '../transport'
+import type { TransportConnection } from '../transport/line'
+import { answersIn, recordingFor } from './answers'
 import { states } from './states'
 
 const procedures = contract as unknown as Record<string, Record<string, AnyContractProcedure>>

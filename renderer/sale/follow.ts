@@ -134,7 +134,10 @@ function followLastSale({ useTill, useExchange, undoing }: TillController, order
   ]
 }
 
-function followExchange({ useTill, useExchange, exchanging, places }: TillController, orders: OrderViewClient) {
+function followExchange(
+  { useTill, useExchange, exchanging, places }: TillController,
+  orders: OrderViewClient,
+) {
   /** An exchange begins as soon as no other customer is at the till. */
   const takeUp = () => {
     const { exchange } = useExchange.getState()

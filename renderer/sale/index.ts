@@ -11,7 +11,12 @@ import { createPlaces } from './basket/places'
 import { createQuotes, createQuoting } from './basket/quotes'
 import { createRepricing } from './basket/repricing'
 import { basketShown, whenHeld } from './basket/when-shown'
-import { createExchangeStore, type ExchangeInProgress, exchangeInForce, givenLines } from './exchange/exchange-store'
+import {
+  createExchangeStore,
+  type ExchangeInProgress,
+  exchangeInForce,
+  givenLines,
+} from './exchange/exchange-store'
 import { createExchanging } from './exchange/exchanging'
 import { createOutcomes } from './outcomes'
 import { createCardDevice } from './payment/card-device'
@@ -45,7 +50,8 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     // If the call fails, the notice stays until a cashier dismisses it.
     onShown: operationId => void selling.told({ ids: [operationId] }).catch(() => {}),
   })
-  const basket = (): DisplayedBasket | undefined => useBaskets.getState().byId.get(till.getState().basketId ?? '')
+  const basket = (): DisplayedBasket | undefined =>
+    useBaskets.getState().byId.get(till.getState().basketId ?? '')
   const pricing = (): Pricing => ({
     charges: useTerminal.getState().welcome?.charges ?? {},
     discounts: quotes.getState().quote?.discounts ?? [],

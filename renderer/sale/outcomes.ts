@@ -3,7 +3,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
 import { isCertain } from '../transport/failures'
-import { untilAnswered, type RetryOptions } from '../transport/until-answered'
+import { type RetryOptions, untilAnswered } from '../transport/until-answered'
 import { whyUnanswered } from '../ui/text/failures'
 
 /** The polling progress for a call whose response was lost. */
@@ -52,7 +52,12 @@ interface OutcomesOptions extends Pick<RetryOptions, 'now' | 'wait'> {
 export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesOptions) {
   const calls = create<Readonly<Record<string, 'sent' | RetryStatus>>>(() => ({}))
 
-  async function follow<Answer>({ id, send, ask, onLost }: TrackedCall<Answer>): Promise<CallOutcome<Answer>> {
+  async function follow<Answer>({
+    id,
+    send,
+    ask,
+    onLost,
+  }: TrackedCall<Answer>): Promise<CallOutcome<Answer>> {
     calls.setState({ [id]: 'sent' })
     try {
       if (send) return { answer: await send(), wasLost: false }

@@ -31,7 +31,11 @@ export const shownInventory: Pick<
     const request = requestOf(wanted)
     if (!inventory || request?.eventId !== inventory.event.eventId) return []
     const { elsewhere } = await import('./rules/elsewhere')
-    return elsewhere({ inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) }, request, ownPlaces)
+    return elsewhere(
+      { inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) },
+      request,
+      ownPlaces,
+    )
   },
 }
 

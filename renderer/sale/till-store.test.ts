@@ -44,11 +44,14 @@ describe('createTillStore', () => {
     expect(createTillStore(memory).getState().sale).toEqual({ step: 'not-sold', attempt })
   })
 
-  it.each(['{"picks":[{"count":-1}]}', 'not json', '{}'])('starts empty when the stored value is %j', text => {
-    const memory = memoryStorage()
-    memory.setItem('ticketcd.till', text)
-    expect(createTillStore(memory).getState()).toEqual(emptyTill)
-  })
+  it.each(['{"picks":[{"count":-1}]}', 'not json', '{}'])(
+    'starts empty when the stored value is %j',
+    text => {
+      const memory = memoryStorage()
+      memory.setItem('ticketcd.till', text)
+      expect(createTillStore(memory).getState()).toEqual(emptyTill)
+    },
+  )
 })
 
 describe('saleIds', () => {

@@ -79,7 +79,12 @@ export function centred(scale: number, x: number, y: number, size: Size): Camera
 }
 
 /** Clamps `camera` between the whole plan (`home`) and the maximum zoom, and keeps the plan in view. */
-export function kept(plan: Pick<SeatPlan, 'bounds' | 'pitch'>, camera: Camera, home: Camera, size: Size): Camera {
+export function kept(
+  plan: Pick<SeatPlan, 'bounds' | 'pitch'>,
+  camera: Camera,
+  home: Camera,
+  size: Size,
+): Camera {
   const nearest = Math.max(home.scale, nearestPitch / plan.pitch)
   const scale = Math.min(nearest, Math.max(home.scale, camera.scale))
   const middle = toPlan(camera, size.width / 2, size.height / 2)

@@ -18,7 +18,9 @@ const area = (...args: Parameters<typeof hallSection>) => ({
 
 describe('labelsOf', () => {
   it('labels a row at both ends', () => {
-    const rows = labels([area({ sectionId: 'x', rows: [4], at: [0, 0] })]).filter(label => label.kind === 'row')
+    const rows = labels([area({ sectionId: 'x', rows: [4], at: [0, 0] })]).filter(
+      label => label.kind === 'row',
+    )
     expect(rows).toMatchObject([
       { kind: 'row', text: 'A', x: expect.closeTo(-1.2), y: 0 },
       { kind: 'row', text: 'A', x: expect.closeTo(4.2), y: 0 },

@@ -37,7 +37,8 @@ function rowLabels(plan: SeatPlan, grid: GridIndex): PlanLabel[] {
       : [besideRow(plan, row, 'left'), besideRow(plan, row, 'right')]
     for (const { x, y } of spots) {
       // Two sections share the letter in the aisle between them.
-      if (same.some(label => isNear(label, x, y)) || grid.nearest(x, y, plan.pitch * 0.7) !== undefined) continue
+      if (same.some(label => isNear(label, x, y)) || grid.nearest(x, y, plan.pitch * 0.7) !== undefined)
+        continue
       const label: PlanLabel = { kind: 'row', text: row.label, x, y, of, fromPitch }
       same.push(label)
       labels.push(label)
@@ -63,7 +64,9 @@ function onTable(plan: SeatPlan, { first, count }: SeatPlanRow): { x: number; y:
     y: plan.y[first + n] ?? 0,
   }))
   const middle = middleOf(boxAround(seats))
-  return plan.fixtures.some(fixture => fixture.label && distance(middleOfShape(fixture), middle) < 1) ? [] : [middle]
+  return plan.fixtures.some(fixture => fixture.label && distance(middleOfShape(fixture), middle) < 1)
+    ? []
+    : [middle]
 }
 
 function besideRow(plan: SeatPlan, row: SeatPlanRow, end: 'left' | 'right'): { x: number; y: number } {

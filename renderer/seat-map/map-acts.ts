@@ -1,4 +1,4 @@
-import { type SeatPlan, rowOf } from '../seat-plan/plan'
+import { rowOf, type SeatPlan } from '../seat-plan/plan'
 import { centred, framing, type Size, toScreen } from './camera'
 import type { MapViewport } from './map-view'
 import { outlineAt, type SectionOutline } from './outlines'

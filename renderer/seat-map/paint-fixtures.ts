@@ -55,7 +55,12 @@ function trace(ctx: CanvasContext, { camera }: Scene, points: Corners) {
   if (points.length > 2) ctx.closePath()
 }
 
-function paintShape(ctx: CanvasContext, scene: Scene, points: Corners, { fill, line, dash = [] }: FixtureStyle) {
+function paintShape(
+  ctx: CanvasContext,
+  scene: Scene,
+  points: Corners,
+  { fill, line, dash = [] }: FixtureStyle,
+) {
   trace(ctx, scene, points)
   ctx.fillStyle = fill
   ctx.strokeStyle = line

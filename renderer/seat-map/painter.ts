@@ -1,6 +1,6 @@
 import { type Camera, type Size, sameCamera } from './camera'
 import { paintPicture, repaintSeats } from './paint'
-import { type SeatMapModel, type Scene, sectionsInstead } from './scene'
+import { type Scene, type SeatMapModel, sectionsInstead } from './scene'
 
 /**
  * Draws a seating plan of any size. When the camera moves, the last picture is moved and scaled immediately, while a new

@@ -1,4 +1,4 @@
-import { type SeatPlan, rowOf } from '../seat-plan/plan'
+import { rowOf, type SeatPlan } from '../seat-plan/plan'
 
 export type ArrowDirection = 'left' | 'right' | 'up' | 'down'
 

@@ -1,6 +1,6 @@
 import { folded } from '#shared/base/folded'
 import { boxAround, pointsOf } from '#shared/halls/edits/geometry'
-import type { BoundingBox, SeatPlan, PlanArea, SeatPlanRow } from '../seat-plan/plan'
+import type { BoundingBox, PlanArea, SeatPlan, SeatPlanRow } from '../seat-plan/plan'
 import { named } from '../ui/text'
 import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
@@ -115,7 +115,8 @@ function isClear(plan: SeatPlan, grid: GridIndex, box: BoundingBox, taken: reado
   return (
     isFree &&
     taken.every(
-      other => other.right < box.left || other.left > box.right || other.bottom < box.top || other.top > box.bottom,
+      other =>
+        other.right < box.left || other.left > box.right || other.bottom < box.top || other.top > box.bottom,
     )
   )
 }

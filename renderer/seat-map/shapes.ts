@@ -97,7 +97,13 @@ export function circle(
   ink(ctx, { line, width: 1.4 })
 }
 
-export function dot(ctx: CanvasContext, scene: Scene, seats: readonly number[], radius: number, fill: string) {
+export function dot(
+  ctx: CanvasContext,
+  scene: Scene,
+  seats: readonly number[],
+  radius: number,
+  fill: string,
+) {
   shape(ctx, scene, seats, pitch => {
     ctx.moveTo(radius * pitch, 0)
     ctx.arc(0, 0, radius * pitch, 0, 2 * Math.PI)
@@ -105,7 +111,13 @@ export function dot(ctx: CanvasContext, scene: Scene, seats: readonly number[], 
   ink(ctx, { fill })
 }
 
-export function cross(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, line: string) {
+export function cross(
+  ctx: CanvasContext,
+  scene: Scene,
+  seats: readonly number[],
+  half: number,
+  line: string,
+) {
   shape(ctx, scene, seats, pitch => {
     const own = half * pitch
     ctx.moveTo(-own, -own)
@@ -117,7 +129,13 @@ export function cross(ctx: CanvasContext, scene: Scene, seats: readonly number[]
 }
 
 /** A stroke from the bottom left to the top right: the mark of a restricted view. */
-export function slash(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, line: string) {
+export function slash(
+  ctx: CanvasContext,
+  scene: Scene,
+  seats: readonly number[],
+  half: number,
+  line: string,
+) {
   shape(ctx, scene, seats, pitch => {
     ctx.moveTo(-half * pitch, half * pitch)
     ctx.lineTo(half * pitch, -half * pitch)
@@ -142,7 +160,12 @@ export function clockHands(
   ink(ctx, { line, width: 1.4 })
 }
 
-export function numbers(ctx: CanvasContext, scene: Scene, seats: readonly number[], colour: string | undefined) {
+export function numbers(
+  ctx: CanvasContext,
+  scene: Scene,
+  seats: readonly number[],
+  colour: string | undefined,
+) {
   words(ctx, scene, seats, index => labelOf(scene.plan, index), colour)
 }
 

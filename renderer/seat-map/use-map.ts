@@ -15,7 +15,7 @@ import { createMapView, type MapViewport } from './map-view'
 import { outlinesOf, type SectionOutline } from './outlines'
 import { createMapPainter, type MapPainter } from './painter'
 import { type Palette, readPalette } from './palette'
-import type { SeatMapModel, SeatDrawing } from './scene'
+import type { SeatDrawing, SeatMapModel } from './scene'
 import { roomyPitch } from './section-names'
 
 export interface MapOptions<Layout extends MapLayout> {

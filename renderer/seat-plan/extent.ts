@@ -12,7 +12,11 @@ const leastPitch = 0.7
 const nameRoom = 2
 
 /** The box around all seat centres and `shapes`. */
-export function boundsOf({ x, y }: SeatCoordinates, shapes: readonly { points: Corners }[], hasNameRoom: boolean): BoundingBox {
+export function boundsOf(
+  { x, y }: SeatCoordinates,
+  shapes: readonly { points: Corners }[],
+  hasNameRoom: boolean,
+): BoundingBox {
   const corners = shapes.flatMap(shape => shape.points)
   const [left, right] = ends(
     x,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Seat } from '#shared/halls/venue'
 import { hallSection, hallStage } from '../testing/hall'
-import { angleOf, areaOf, labelOf, marksOf, type SeatPlan, planOf, rowOf, seatAt } from './plan'
+import { angleOf, areaOf, labelOf, marksOf, planOf, rowOf, type SeatPlan, seatAt } from './plan'
 import { sectionOf } from './section'
 
 const left = hallSection({ sectionId: 'left', rows: [2, 3], at: [0, 0] })

@@ -1,5 +1,5 @@
 import type { Seat, Section } from '#shared/halls/venue'
-import { labelOf, marksOf, type SeatPlan, type PlanArea, seatKinds } from './plan'
+import { labelOf, marksOf, type PlanArea, type SeatPlan, seatKinds } from './plan'
 
 /** Coordinates are rounded to a thousandth of a seat: the precision of a 32-bit float at the edge of a plan. */
 const perSeat = 1_000

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import type { Inventory, InventoryChange } from '#shared/events/contract'
-import { type SeatPlan, planOf, planOfInventory } from '../seat-plan/plan'
+import { planOf, planOfInventory, type SeatPlan } from '../seat-plan/plan'
 import { terminal } from '../transport'
 import { followFeed } from './follow-feed'
 import { changesTogether, withInventoryChange } from './inventory-change'

@@ -2,7 +2,7 @@ import { type ClientLink, createORPCClient } from '@orpc/client'
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
 import { callFailure, Disconnected } from './failures'
-import { ForeignTerminal, type TransportConnection, type NoContext, type OpenLine } from './line'
+import { ForeignTerminal, type NoContext, type OpenLine, type TransportConnection } from './line'
 import { aborted, pause } from './waiting'
 
 /**
@@ -97,7 +97,10 @@ export function createConnection(open: OpenLine): TerminalConnection {
   }
 }
 
-async function callOn(line: TransportConnection, ...[path, input, options]: Parameters<ClientLink<NoContext>['call']>) {
+async function callOn(
+  line: TransportConnection,
+  ...[path, input, options]: Parameters<ClientLink<NoContext>['call']>
+) {
   try {
     const answer = await line.link.call(path, input, options)
     return isFeed(answer) ? guarded(answer, line) : answer

@@ -1,5 +1,5 @@
 import { RPCLink } from '@orpc/client/message-port'
-import type { TransportConnection, OpenLine } from './line'
+import type { OpenLine, TransportConnection } from './line'
 
 /** The API that the preload script exposes to the page in the desktop host. */
 export interface DesktopBridge {

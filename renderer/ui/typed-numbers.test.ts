@@ -8,12 +8,9 @@ it('parses its own output', () => {
   expect(typedHours(hoursText(86_400_000), { least: 0, most: 720 })).toBe(86_400_000)
 })
 
-it.each(['', '0', '1441', '-5', 'ten', '1e3', '1.234', '999999'])(
-  'rejects %j as a basket timeout',
-  typed => {
-    expect(typedMinutes(typed, day)).toBeUndefined()
-  },
-)
+it.each(['', '0', '1441', '-5', 'ten', '1e3', '1.234', '999999'])('rejects %j as a basket timeout', typed => {
+  expect(typedMinutes(typed, day)).toBeUndefined()
+})
 
 it.each([
   ['9', 900],

@@ -4,7 +4,9 @@ import { type RefObject, useLayoutEffect, useSyncExternalStore } from 'react'
 type ElementVirtualizerOptions = ReactVirtualizerOptions<HTMLElement, Element>
 
 export interface VirtualRowsOptions
-  extends Partial<Pick<ElementVirtualizerOptions, 'getItemKey' | 'overscan' | 'scrollPaddingStart' | 'scrollPaddingEnd'>> {
+  extends Partial<
+    Pick<ElementVirtualizerOptions, 'getItemKey' | 'overscan' | 'scrollPaddingStart' | 'scrollPaddingEnd'>
+  > {
   count: number
   scroller: RefObject<HTMLElement | null>
   /** A row's height in pixels, before scaling for a large screen. */

@@ -21,7 +21,8 @@ export const isCalledOff = (order: Order, { operationId, postponedEventId }: Ref
 export const lostToCancellation = (order: Order, eventId: string): boolean =>
   order.cancelled?.some(cancellation => cancellation.eventId === eventId) ||
   order.refunds.some(
-    refund => isCancellingStep(order, refund.operationId) && refund.lines.some(line => line.eventId === eventId),
+    refund =>
+      isCancellingStep(order, refund.operationId) && refund.lines.some(line => line.eventId === eventId),
   )
 
 /** The refunds still due because a performance was cancelled or postponed. */
@@ -110,7 +111,9 @@ export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =
   refunds.some(refund => refund.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(
     refund =>
-      (refund.status === 'due' && refund.method !== 'agency') || refund.method === 'gift' || refund.amountMinor === 0,
+      (refund.status === 'due' && refund.method !== 'agency') ||
+      refund.method === 'gift' ||
+      refund.amountMinor === 0,
   )
 
 /**

@@ -22,7 +22,9 @@ export function refundByHandOf(order: Order, only: string): RefundByHand | undef
     only === orderId
       ? payments.filter(payment => payment.status === 'refund-due')
       : refunds
-          .filter(refund => refund.operationId === only && refund.method === 'card' && refund.status === 'due')
+          .filter(
+            refund => refund.operationId === only && refund.method === 'card' && refund.status === 'due',
+          )
           // After a cancellation or postponement, the customer may still choose a gift card or another date.
           .filter(refund => !isCalledOff(order, refund))
   const amountMinor = amountOf(due)

@@ -10,11 +10,15 @@ type ProcedureSchema<P, Name extends 'inputSchema' | 'outputSchema'> = P extends
   : never
 
 /** A procedure's input after schema validation. */
-export type Input<D extends Domain, Name extends ProcedureName<D>> = ProcedureSchema<Contract[D][Name], 'inputSchema'>
+export type Input<D extends Domain, Name extends ProcedureName<D>> = ProcedureSchema<
+  Contract[D][Name],
+  'inputSchema'
+>
 
 /** A service returns nothing if the contract's output has no fields. */
 // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
-type ServiceOutput<P, Said = ProcedureSchema<P, 'outputSchema'>> = Record<string, never> extends Required<Said> ? void : Said
+type ServiceOutput<P, Said = ProcedureSchema<P, 'outputSchema'>> =
+  Record<string, never> extends Required<Said> ? void : Said
 
 /** A procedure that writes is recognised by its `OUTCOME_UNKNOWN` error. */
 type ServiceMethod<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }

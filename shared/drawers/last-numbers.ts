@@ -32,7 +32,9 @@ export function highest(...all: readonly LastDrawerNumbers[]): LastDrawerNumbers
     lastMovement: of(numbers => numbers.lastMovement),
     lastZ: of(numbers => numbers.lastZ),
     lastSettlement: of(numbers => numbers.lastSettlement),
-    lastSupplements: Object.fromEntries(supplemented.map(n => [n, of(numbers => numbers.lastSupplements?.[n])])),
+    lastSupplements: Object.fromEntries(
+      supplemented.map(n => [n, of(numbers => numbers.lastSupplements?.[n])]),
+    ),
   }
 }
 

@@ -33,7 +33,9 @@ function moneyIn(order: Order | undefined): Map<string, PostedMoney> {
   }
   return new Map([
     ...payments.filter(isTaken).map(payment => row(payment.paymentId, payment, 'in')),
-    ...payments.filter(({ status }) => status === 'refunded').map(payment => row(payment.paymentId, payment, 'out')),
+    ...payments
+      .filter(({ status }) => status === 'refunded')
+      .map(payment => row(payment.paymentId, payment, 'out')),
     ...refunds.filter(isPaid).map(refund => row(`refund ${refund.refundId}`, refund, 'out')),
   ])
 }
@@ -127,7 +129,8 @@ const ticketRow = (
 /** Returns the order with `shift` set on each payment and refund whose money moves in this step. */
 export function withMoneyMarked({ before, after }: OrderChange, shift: ShiftMark): Order {
   const known = moneyIn(before)
-  const isNew = (payment: Payment) => isTaken(payment) && known.get(`in ${payment.paymentId}`)?.method !== payment.method
+  const isNew = (payment: Payment) =>
+    isTaken(payment) && known.get(`in ${payment.paymentId}`)?.method !== payment.method
   return {
     ...after,
     payments: after.payments.map(payment => (isNew(payment) ? { ...payment, shift } : payment)),

@@ -129,8 +129,16 @@ function sectionOf(
   invoices: { amountMinor: number }[],
 ): ShiftReportSection {
   const total = totalOf(posted.map(({ posting }) => posting))
-  const sold = posted.map(entry => ({ username: entry.actor, count: 1, amountMinor: turnoverMinor(entry.posting) }))
-  const moved = movements.map(movement => ({ kind: movement.kind, count: 1, amountMinor: movedInto(of.number, movement) }))
+  const sold = posted.map(entry => ({
+    username: entry.actor,
+    count: 1,
+    amountMinor: turnoverMinor(entry.posting),
+  }))
+  const moved = movements.map(movement => ({
+    kind: movement.kind,
+    count: 1,
+    amountMinor: movedInto(of.number, movement),
+  }))
   const cashMinor = amountOf(total.money.filter(({ method }) => method === 'cash'))
   const voids = posted.flatMap(entry =>
     entry.action === 'void' ? { amountMinor: turnoverMinor(entry.posting) } : [],
@@ -174,7 +182,9 @@ function tillsOf(posted: readonly OrderPosting[]): ShiftReport['tills'] {
 
 /** The end-of-day records of the card terminals at a shift's tills. */
 export const cardDaysOf = ({ day, stints }: Shift, all: readonly CardDay[]): CardDay[] =>
-  all.filter(cardDay => cardDay.day === day && stints.some(({ terminalId }) => terminalId === cardDay.terminalId))
+  all.filter(
+    cardDay => cardDay.day === day && stints.some(({ terminalId }) => terminalId === cardDay.terminalId),
+  )
 
 /** The report without the expected cash. */
 export const blinded = (report: ShiftReport): ShiftReport => ({
@@ -186,5 +196,7 @@ export const blinded = (report: ShiftReport): ShiftReport => ({
 })
 
 /** The last counted cash less the expected cash. Negative if the drawer is short. */
-export const differenceMinor = ({ counts }: Shift, { currency: code, expectedMinor = 0 }: ShiftReportSection): number =>
-  (counts.at(-1)?.cash[code] ?? 0) - expectedMinor
+export const differenceMinor = (
+  { counts }: Shift,
+  { currency: code, expectedMinor = 0 }: ShiftReportSection,
+): number => (counts.at(-1)?.cash[code] ?? 0) - expectedMinor

@@ -135,7 +135,11 @@ export function scopeOf(closed: readonly Settlement[], eventIds: readonly string
  * @param closed all closed settlements and supplements, sorted by number
  * @returns undefined unless the events are all unsettled or all in one settlement
  */
-export function draftOf(closed: readonly Settlement[], choice: SettlementInput, agreed: SettlementTerms): SettlementDraft | undefined {
+export function draftOf(
+  closed: readonly Settlement[],
+  choice: SettlementInput,
+  agreed: SettlementTerms,
+): SettlementDraft | undefined {
   const { eventIds, currency, now, cardMinor = 0, last } = choice
   const before = scopeOf(closed, eventIds, currency)?.before
   if (!before) return undefined
@@ -183,18 +187,28 @@ export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: Settlemen
  * The numbers of the settlements whose sales have changed since they were closed or last supplemented.
  * @param now every performance in the currency
  */
-export function changedSettlements(closed: readonly Settlement[], now: readonly SettlementLine[], currency: string) {
+export function changedSettlements(
+  closed: readonly Settlement[],
+  now: readonly SettlementLine[],
+  currency: string,
+) {
   const current = new Map(now.map(line => [line.eventId, line]))
   const hasChanged = (first: Settlement) => {
     const papers = closed.filter(({ number }) => number === first.number)
     const lines = first.lines.flatMap(({ eventId }) => current.get(eventId) ?? [])
     return changesSince(first, papers, lines).length > 0
   }
-  const changed = closed.filter(settlement => settlement.currency === currency && settlement.supplement === 0 && hasChanged(settlement))
+  const changed = closed.filter(
+    settlement => settlement.currency === currency && settlement.supplement === 0 && hasChanged(settlement),
+  )
   return new Set(changed.map(({ number }) => number))
 }
 
-function changesSince(first: Settlement, before: readonly Settlement[], now: readonly SettlementLine[]): SettlementLine[] {
+function changesSince(
+  first: Settlement,
+  before: readonly Settlement[],
+  now: readonly SettlementLine[],
+): SettlementLine[] {
   return first.lines.flatMap(original => {
     const isOfEvent = ({ eventId }: SettlementLine) => eventId === original.eventId
     const settled = before.flatMap(({ lines }) => lines.filter(isOfEvent))

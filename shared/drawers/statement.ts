@@ -2,7 +2,7 @@ import { sum } from '../orders/worth'
 import type { ReportPage, ReportQuestion } from '../reports/contract'
 import { columnsOf } from '../reports/reports'
 import { statementReports } from '../reports/statement-reports'
-import { type SettlementLine, lineOf, type SettlementSales } from './settlement'
+import { lineOf, type SettlementLine, type SettlementSales } from './settlement'
 
 type StatementReportName = keyof typeof statementReports
 
@@ -13,7 +13,11 @@ export const statementQuestion = (eventIds: readonly string[], currency: string)
 })
 
 /** Parses the result of `statementQuestion`. */
-export function statementIn({ reports }: ReportPage): { now: SettlementLine[]; cardMinor: number; sales: SettlementSales } {
+export function statementIn({ reports }: ReportPage): {
+  now: SettlementLine[]
+  cardMinor: number
+  sales: SettlementSales
+} {
   const rowsOf = (name: StatementReportName) => reports.find(report => report.name === name)?.rows ?? []
   const recordsOf = (name: StatementReportName) =>
     rowsOf(name).map(row => Object.fromEntries(columnsOf(name).map(({ key, at }) => [key, row[at]])))

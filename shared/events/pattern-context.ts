@@ -7,7 +7,9 @@ import type { PatternProblem, PatternToken } from './pattern-words'
 type PatternBounds = Pick<DatePattern, 'from' | 'until'>
 
 /** Returns the resolved words and the dates that limit the whole pattern, or the first problem found. */
-export function inContext(typed: readonly PatternToken[]): { words: PatternToken[]; limits: PatternBounds } | PatternProblem {
+export function inContext(
+  typed: readonly PatternToken[],
+): { words: PatternToken[]; limits: PatternBounds } | PatternProblem {
   const unknown = typed.find(isOutOfPlace)
   if (unknown) return { problem: 'unknown', text: unknown.text }
   const limited = withoutLimits(withHalves(merged(decided(typed))))
@@ -115,7 +117,11 @@ function withoutLimits(all: readonly PatternToken[]): ReturnType<typeof inContex
   return { words, limits }
 }
 
-function questionAt(word: PatternToken, n: number, words: readonly PatternToken[]): PatternProblem | undefined {
+function questionAt(
+  word: PatternToken,
+  n: number,
+  words: readonly PatternToken[],
+): PatternProblem | undefined {
   const [before, next] = [words[n - 1], words[n + 1]]
   const { text } = word
   if (word.is === 'time' && word.orLater) {

@@ -33,7 +33,8 @@ export function placeOf(
   { venue, hallNames, locations }: KnownPlaces,
 ): EventPlace {
   const isHall = plan || [venue?.name ?? '', ...hallNames].some(candidate => isSameName(candidate, name))
-  const where = locations.find(location => isSameName(location.name, name))?.where ?? (isHall ? 'house' : undefined)
+  const where =
+    locations.find(location => isSameName(location.name, name))?.where ?? (isHall ? 'house' : undefined)
   if (!where || !venue) return { name, addressLine: '', line: name }
 
   const ofVenue = { street: venue.address ?? '', postalCode: venue.postalCode ?? '', city: venue.city }

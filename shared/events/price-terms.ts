@@ -156,7 +156,10 @@ export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
  * @param before the order's tickets before an exchange. A price is checked only if it gains tickets, so that one member
  * of a family can change seats
  */
-export function unmetPrice(lines: readonly PricedTicket[], before: readonly PricedTicket[] = []): UnmetPrice | undefined {
+export function unmetPrice(
+  lines: readonly PricedTicket[],
+  before: readonly PricedTicket[] = [],
+): UnmetPrice | undefined {
   if (!lines.some(line => line.party || line.fromCount || line.season)) return undefined
   const dates = gainedCounts(lines, before, line => line.season?.holderId ?? '')
   const parties = gainedCounts(lines, before, partyName)
@@ -183,7 +186,11 @@ export function requirePricesMet(lines: readonly PricedTicket[], before?: readon
 }
 
 /** Counts the tickets for each key, omitting keys for which `before` has as many. */
-function gainedCounts(lines: readonly PricedTicket[], before: readonly PricedTicket[], nameOf: (line: PricedTicket) => string) {
+function gainedCounts(
+  lines: readonly PricedTicket[],
+  before: readonly PricedTicket[],
+  nameOf: (line: PricedTicket) => string,
+) {
   const countsOf = (tickets: readonly PricedTicket[]) => {
     const counts = new Map<string, number>()
     for (const name of tickets.map(nameOf)) counts.set(name, (counts.get(name) ?? 0) + 1)

@@ -1,4 +1,10 @@
-import { type CalendarDay, type DatePattern, isWithin, type DateSpan, type WeekdayRecurrence } from './date-pattern'
+import {
+  type CalendarDay,
+  type DatePattern,
+  type DateSpan,
+  isWithin,
+  type WeekdayRecurrence,
+} from './date-pattern'
 import { inContext } from './pattern-context'
 import { type PatternProblem, type PatternToken, wordsOf } from './pattern-words'
 

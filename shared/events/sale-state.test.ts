@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest'
-import { leadingSale, type EventSalePeriod, saleStateOf } from './sale-state'
+import { type EventSalePeriod, leadingSale, saleStateOf } from './sale-state'
 
 const at = (time: string) => `2026-12-01T${time}:00Z`
-const sale: EventSalePeriod = { status: 'on-sale', start: at('19:30'), end: at('22:00'), salesFrom: at('10:00') }
+const sale: EventSalePeriod = {
+  status: 'on-sale',
+  start: at('19:30'),
+  end: at('22:00'),
+  salesFrom: at('10:00'),
+}
 
 it.each([
   ['09:59', 'not-yet'],

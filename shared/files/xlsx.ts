@@ -31,7 +31,12 @@ export function xlsxSheets(part: (path: string) => XmlElement | undefined): Shee
     })
 }
 
-function sheetOf(name: string | undefined, root: XmlElement | undefined, strings: string[], styles: CellStyle[]) {
+function sheetOf(
+  name: string | undefined,
+  root: XmlElement | undefined,
+  strings: string[],
+  styles: CellStyle[],
+) {
   const { sheet, add } = newSheet(name)
   for (const [n, row] of elementsIn(root, 'row').entries()) {
     const cells: string[] = []

@@ -48,7 +48,11 @@ const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonl
  * @param stage the stage that the seats face; by default, a point in front of the section's centre
  * @param spares wheelchair spaces to use instead of the seats they replace. All other such spaces are omitted
  */
-export function blocksOf(section: Section, stage?: Stage, spares: readonly Seat[] = []): readonly SeatingBlock[] {
+export function blocksOf(
+  section: Section,
+  stage?: Stage,
+  spares: readonly Seat[] = [],
+): readonly SeatingBlock[] {
   if (spares.length > 0) return layOut(section, stage, spares)
   const known = laidOut.get(section)
   if (known && known.stage === stage) return known.blocks

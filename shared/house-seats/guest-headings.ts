@@ -1,5 +1,5 @@
 import { folded } from '../base/folded'
-import { type GuestWarning, fitsHost, remarkIn } from './guest-cells'
+import { fitsHost, type GuestWarning, remarkIn } from './guest-cells'
 import { isPlainlyHost } from './guest-shapes'
 
 /** The folded words of a heading that merely introduces a list. */
@@ -30,7 +30,11 @@ export function mayBeTerms({ name, host }: { name: string; host: string }): bool
  * another night, and produces a warning.
  * @param title the performance's name
  */
-export function readHeading(heading: string, usualHost: string, title: string): { host: string } | GuestWarning {
+export function readHeading(
+  heading: string,
+  usualHost: string,
+  title: string,
+): { host: string } | GuestWarning {
   const words = folded(heading)
   const rest = words.replace(folded(title), '').split(' ').filter(Boolean)
   if (rest.every(word => titleWord.test(word)) || words === folded(usualHost)) return { host: usualHost }

@@ -1,7 +1,7 @@
 import { folded } from '../base/folded'
 import { personKey } from '../customers/surname'
 import type { GuestWarning, ListedGuest } from './guest-cells'
-import { readRow, type GuestSheetFormat, sheetHeadedBy, unknownHeadings } from './guest-columns'
+import { type GuestSheetFormat, readRow, sheetHeadedBy, unknownHeadings } from './guest-columns'
 import { mayBeTerms, readHeading } from './guest-headings'
 import { group, readShape } from './guest-shapes'
 

@@ -7,7 +7,9 @@ export function hasOtherPrice(said: PricedEventEntry, here: PricedEventEntry): b
   const priceFor = ({ partPrices: parts, priceMinor }: PricedEventEntry, name: string) =>
     parts?.find(part => part.name === name)?.priceMinor ?? priceMinor
   const isHere = ({ priceMinor, part }: NonNullable<PricedEventEntry['otherPrices']>[number]) =>
-    here.otherPrices?.some(otherPrice => otherPrice.priceMinor === priceMinor && (otherPrice.part ?? part) === part)
+    here.otherPrices?.some(
+      otherPrice => otherPrice.priceMinor === priceMinor && (otherPrice.part ?? part) === part,
+    )
   if (said.otherPrices?.some(otherPrice => !isHere(otherPrice))) return true
   if (!said.partPrices) return said.priceMinor !== undefined && said.priceMinor !== here.priceMinor
   return [...said.partPrices, ...(here.partPrices ?? [])].some(

@@ -11,7 +11,10 @@ type RefundableSale = ImportEntry<'tickets'>
 type PricedItem = { priceMinor: number }
 
 /** A row with neither a seat nor a quantity returns as many of the last tickets as its amount covers. */
-export function countedBySum({ tickets, isUncounted }: RefundableSale, sold: readonly PricedItem[]): RefundableSale['tickets'] {
+export function countedBySum(
+  { tickets, isUncounted }: RefundableSale,
+  sold: readonly PricedItem[],
+): RefundableSale['tickets'] {
   const [ticket, further] = tickets
   if (!ticket || further || !isUncounted || ticket.slot !== undefined) return tickets
   const from = sold.findLastIndex((_, n) => ticketsMinor(sold.slice(n)) === ticket.priceMinor)
@@ -41,7 +44,11 @@ export function refundsOtherSum(entry: RefundableSale, gone: readonly PricedItem
 }
 
 /** The remaining tickets cost the sale's total less the refund. */
-export const pricesLeft = (entry: RefundableSale, gone: readonly PricedItem[], left: readonly PricedItem[]): number[] =>
+export const pricesLeft = (
+  entry: RefundableSale,
+  gone: readonly PricedItem[],
+  left: readonly PricedItem[],
+): number[] =>
   refundsPrice(entry, gone) || left.length === 0
     ? left.map(ticket => ticket.priceMinor)
     : sharesOf(

@@ -10,7 +10,8 @@ export function statementOf({ number, elsewhere, payments, refunds }: Order): St
   const valid = elsewhere.tickets.filter(ticket => !ticket.isCancelled)
   const eventIds = [...new Set(valid.map(line => line.eventId))]
   // A ticket may have been exchanged here before it was returned.
-  const listedFor = (line: Place | undefined) => eventIds.find(eventId => eventId === line?.eventId) ?? eventIds[0]
+  const listedFor = (line: Place | undefined) =>
+    eventIds.find(eventId => eventId === line?.eventId) ?? eventIds[0]
   const paid = refunds
     .filter(refund => refund.status !== 'due')
     .flatMap(({ method, amountMinor, lines }) => {

@@ -1,6 +1,6 @@
 import type { Coded, Message } from '../base/message'
 import { messages } from './en/messages'
-import { isCoded, textOf, type TextTemplate } from './wording'
+import { isCoded, type TextTemplate, textOf } from './wording'
 
 /** Wherever the catalogue takes a string, the core may pass a nested message. */
 type MessageArguments<Data> = { [At in keyof Data]: string extends Data[At] ? Message : Data[At] }

@@ -17,7 +17,8 @@ const wordsOnTicket = ['areaName', 'placeLabel', 'seatKind', 'door', 'viewNote']
 type PrintedTicketFields = Pick<TicketLine, (typeof wordsOnTicket)[number]>
 
 /** Whether two tickets describe their place in the same way. */
-export const saySame = (a: PrintedTicketFields, b: PrintedTicketFields): boolean => wordsOnTicket.every(word => a[word] === b[word])
+export const saySame = (a: PrintedTicketFields, b: PrintedTicketFields): boolean =>
+  wordsOnTicket.every(word => a[word] === b[word])
 
 /** The order with some tickets moved to other seats. The price paid for each ticket is unchanged. */
 export function withSeatsMoved(order: Order, operationId: string, changes: readonly Reseating[]): Order {

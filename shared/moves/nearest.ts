@@ -76,7 +76,11 @@ export function nearestRow({ party, stretches, isFree, equalOnly }: NearestSeatS
 }
 
 /** Assigns each member a seat from `row`. Returns undefined if any member has no suitable seat. */
-function sharedOut(party: SeatedParty, row: readonly EventSeat[], equalOnly: boolean): EventSeat[] | undefined {
+function sharedOut(
+  party: SeatedParty,
+  row: readonly EventSeat[],
+  equalOnly: boolean,
+): EventSeat[] | undefined {
   if (!row.every(seat => mayJoin(seat, row))) return undefined
   const open = row.filter(seat => !party.staying.includes(seat))
   const seats = party.seats.map(old => row.find(seat => isSame(seat, old)))

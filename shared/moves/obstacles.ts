@@ -30,7 +30,11 @@ export const obstacle = z.looseObject({
 })
 export type MoveObstacle = z.infer<typeof obstacle>
 
-export const obstacleOf = (kind: MoveObstacle['kind'], count = 0, names: Iterable<string> = []): MoveObstacle => ({
+export const obstacleOf = (
+  kind: MoveObstacle['kind'],
+  count = 0,
+  names: Iterable<string> = [],
+): MoveObstacle => ({
   kind,
   count,
   names: [...new Set(names)],

@@ -1,6 +1,6 @@
-import { nearestRow, nearestSeats, type Proposal, proposalOf, type NearestSeatSearch } from './nearest'
+import { type NearestSeatSearch, nearestRow, nearestSeats, type Proposal, proposalOf } from './nearest'
 import { inSeatingOrder, type SeatedParty, stretchesOf } from './parties'
-import { type EventSeat, isWheelchair, type EventSeating, type Slot, slotKey } from './seating'
+import { type EventSeat, type EventSeating, isWheelchair, type Slot, slotKey } from './seating'
 import { leastDistance, middleOf, type SeatStretch, stretchesIn } from './stretches'
 
 /** How many proposals a party gets. */
@@ -30,7 +30,11 @@ const byMerit = (a: Proposal, b: Proposal) => rankOf(a) - rankOf(b) || a.cost - 
  * Proposes new seats for every party. The chosen proposals never overlap, and each alternative is available as long as
  * all other parties keep their choice. A manager's choice is kept while its seats are available.
  */
-export function proposalsFor(parties: readonly SeatedParty[], room: MoveDestination, choices: ChosenSlots): Proposals[] {
+export function proposalsFor(
+  parties: readonly SeatedParty[],
+  room: MoveDestination,
+  choices: ChosenSlots,
+): Proposals[] {
   if (parties.length === 0) return []
   const stretches = stretchesIn(room.seating)
   const seatAll = (nobodyLeaves: boolean) => {

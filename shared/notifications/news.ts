@@ -54,7 +54,8 @@ const guestKinds = ['soon', 'rescheduled', 'reseated', 'cancelled', 'circular'] 
 
 /** News for all ticket holders of an event. */
 export type CustomerNotification = NewsOf<(typeof guestKinds)[number]>
-export const isForGuests = (told: NotificationContent): told is CustomerNotification => guestKinds.some(is => is === told.is)
+export const isForGuests = (told: NotificationContent): told is CustomerNotification =>
+  guestKinds.some(is => is === told.is)
 
 /** The kinds of email that are not about an order. Recipients can unsubscribe from each kind. */
 export const mailing = z.enum(['subscriptions', 'staff', 'sales'])

@@ -45,7 +45,10 @@ export const oldCodesIn = (scanned: string): string[] => [
 
 /** Whether a ticket has no barcode of its own and shares that of `first`. */
 export const isOfParty = (ticket: OldTicket, first: OldTicket): boolean =>
-  !ticket.code && ticket.eventId === first.eventId && ticket.partyCode !== undefined && ticket.partyCode === first.code
+  !ticket.code &&
+  ticket.eventId === first.eventId &&
+  ticket.partyCode !== undefined &&
+  ticket.partyCode === first.code
 
 /**
  * The printed tickets of an imported order. Each represents the first issue, or no valid issue if its barcode was

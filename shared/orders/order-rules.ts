@@ -68,7 +68,12 @@ export const goodsMinor = (goods: readonly Pick<GoodsLine, 'priceMinor'>[] = [])
   goods.reduce((total, { priceMinor }) => total + priceMinor, 0)
 
 /** The order's total before any payment: the lines less discounts, plus fees and goods. */
-export function owedMinor({ lines, discounts, fees, goods }: PricedOrder & Pick<Order, 'fees' | 'goods'>): number {
+export function owedMinor({
+  lines,
+  discounts,
+  fees,
+  goods,
+}: PricedOrder & Pick<Order, 'fees' | 'goods'>): number {
   const ticketsMinor = lines.reduce((total, { priceMinor }) => total + priceMinor, 0)
   return ticketsMinor - sumMinor(discounts) + sumMinor(fees) + goodsMinor(goods)
 }
@@ -174,7 +179,10 @@ type OrderBill<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' |
 }
 
 /** Removes lines from an unpaid order. Their discount is removed too, rather than moved to the other lines. */
-export function withoutLines(order: Order, gone: readonly TicketLine[]): OrderBill & { discountMinor: number } {
+export function withoutLines(
+  order: Order,
+  gone: readonly TicketLine[],
+): OrderBill & { discountMinor: number } {
   const lines = linesBut(order, gone)
   const discounts = discountsLessened(order, gone)
   const discountMinor = sumMinor(order.discounts) - sumMinor(discounts)

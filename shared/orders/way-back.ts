@@ -55,7 +55,9 @@ export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: n
 
 /** The refunds due against this payment. As in `waysBack`, each method's refunds are allocated to its payments in order. */
 export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Payment): Refund[] {
-  const payments = order.payments.filter(other => other.method === payment.method && other.status === 'captured')
+  const payments = order.payments.filter(
+    other => other.method === payment.method && other.status === 'captured',
+  )
   const refunds = order.refunds.filter(refund => owedBy(refund) === payment.method)
   const beforeMinor = (all: readonly (Payment | Refund)[], one: Payment | Refund) =>
     all.slice(0, all.indexOf(one)).reduce((sum, other) => sum + other.amountMinor, 0)
@@ -77,7 +79,8 @@ function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   const listedMinor = (line: Place) =>
     order.elsewhere?.tickets.find(ticket => !ticket.isCancelled && isSamePlace(ticket, line))?.priceMinor
   const isExchanged = (line: Place) => listedMinor(line) === undefined
-  const worthOf = (those: readonly Place[]) => those.reduce((all, ticket) => all + (listedMinor(ticket) ?? 0), 0)
+  const worthOf = (those: readonly Place[]) =>
+    those.reduce((all, ticket) => all + (listedMinor(ticket) ?? 0), 0)
   const kept = keptLines(order)
   const restMinor = Math.max(0, freeAtAgencyMinor(order) - worthOf(kept))
   const exchanged = lines.filter(isExchanged).length
@@ -110,7 +113,8 @@ export function throughAgency(
  */
 function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
   const old = order.elsewhere?.tickets.filter(ticket => !ticket.isCancelled) ?? []
-  const isAmong = (those: readonly Place[]) => (place: Place) => those.some(candidate => isSamePlace(candidate, place))
+  const isAmong = (those: readonly Place[]) => (place: Place) =>
+    those.some(candidate => isSamePlace(candidate, place))
   const exchangedOf = (those: readonly Place[]) => those.filter(line => !isAmong(old)(line)).length
   const cameBefore = order.elsewhere && order.payments.some(payment => payment.method === 'before')
   if (exchangedOf(lines) === 0 || !cameBefore) return order

@@ -14,7 +14,12 @@ export const packRules = z.strictObject({
 })
 export type OfflinePackRules = z.infer<typeof packRules>
 
-export const usualPackRules: OfflinePackRules = { minutesBefore: 90, blanks: 20, prints: false, notWindows: [] }
+export const usualPackRules: OfflinePackRules = {
+  minutesBefore: 90,
+  blanks: 20,
+  prints: false,
+  notWindows: [],
+}
 
 /** Whether the till is cut off from its cluster. Signing in is then impossible, so its packs open without it. */
 export function isDown(status: TerminalStatus | undefined, topology: Topology | undefined): boolean {

@@ -1,15 +1,19 @@
 import { expect, it } from 'vitest'
 import { catalogues } from '../languages/all'
 import { accountsOf } from './accounts'
-import { bookFiles, type AccountingFileLayout } from './book-files'
+import { type AccountingFileLayout, bookFiles } from './book-files'
 
 const chart = { numbers: accountsOf({ tickets: '=200' }), titles: { tickets: '=Sales' }, noTaxName: '' }
 const sales = (day: string, count = 1) => [
   [day, 'card', null, count * 12_00, 'sale', null, 0, null],
   ...Array.from({ length: count }, () => [day, 'tickets', 2_000, -12_00, 'sale', '=1+1', -2_00, null]),
 ]
-const filesOf = (layout: AccountingFileLayout, rows = sales('2027-01-02'), books = catalogues.en, currency = 'GBP') =>
-  bookFiles(layout, rows, { chart, currency, books }).files.map(({ csv }) => csv.trimEnd().split('\r\n'))
+const filesOf = (
+  layout: AccountingFileLayout,
+  rows = sales('2027-01-02'),
+  books = catalogues.en,
+  currency = 'GBP',
+) => bookFiles(layout, rows, { chart, currency, books }).files.map(({ csv }) => csv.trimEnd().split('\r\n'))
 
 it('gives Xero net amounts at a zero rate, with the tax on separate lines', () => {
   expect(filesOf('xero')[0]).toEqual([

@@ -25,7 +25,11 @@ const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
  * and holds up to `most` lines including the headings.
  */
 const forProgram =
-  (most: number, headings: string, cells: (line: JournalLineBase, keeping: Keeping) => string[]): AccountingFileWriter =>
+  (
+    most: number,
+    headings: string,
+    cells: (line: JournalLineBase, keeping: Keeping) => string[],
+  ): AccountingFileWriter =>
   (rows, keeping) =>
     postedFiles(journalOf(rows, keeping), most - 1, keeping).map(lines =>
       csvLines([headings.split(','), ...lines.map(line => cells(line, keeping))], { decimalMark: '.' }),

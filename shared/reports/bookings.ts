@@ -47,7 +47,11 @@ export const rateText = (basisPoints: number | null, { decimalMark }: ExportWord
   basisPoints === null ? '' : String(basisPoints / 100).replace('.', decimalMark)
 
 /** The accounting export, in the venue's accounting language. */
-export function bookingsCsv(bookings: readonly AccountingEntry[], currency: string, books: ExportWords): string {
+export function bookingsCsv(
+  bookings: readonly AccountingEntry[],
+  currency: string,
+  books: ExportWords,
+): string {
   const { format, exportText } = books
   const { date, account, rate, amount, text } = exportText.bookings.columns
   const lines = bookings.map(booking => [

@@ -5,7 +5,11 @@ import { accountIn, type JournalLine, type Keeping } from './journal'
 export type JournalLineBase = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
 
 /** Net lines with the tax on separate lines, in files of at most `most` lines. No journal spans two files. */
-export function postedFiles(lines: readonly JournalLine[], most: number, keeping: Keeping): JournalLineBase[][] {
+export function postedFiles(
+  lines: readonly JournalLine[],
+  most: number,
+  keeping: Keeping,
+): JournalLineBase[][] {
   const journals = new Map<string, JournalLine[]>()
   for (const line of lines) {
     if (!journals.has(line.journal)) journals.set(line.journal, [])

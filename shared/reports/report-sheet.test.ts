@@ -2,7 +2,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import writeWorkbook from 'write-excel-file/universal'
 import { catalogues } from '../languages/all'
-import { sheetOf, type ExportableReport } from './report-sheet'
+import { type ExportableReport, sheetOf } from './report-sheet'
 
 const told: ExportableReport = {
   name: 'by-event',

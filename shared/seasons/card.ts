@@ -89,6 +89,9 @@ export const inListOrder = (lines: readonly TicketLine[]): readonly TicketLine[]
 export function seasonsIn(lines: readonly TicketLine[]): { seasons?: { name: string; count: number }[] } {
   const holders = new Map(lines.flatMap(({ season }) => (season ? [[season.holderId, season.name]] : [])))
   const names = [...holders.values()]
-  const seasons = [...new Set(names)].map(name => ({ name, count: names.filter(candidate => candidate === name).length }))
+  const seasons = [...new Set(names)].map(name => ({
+    name,
+    count: names.filter(candidate => candidate === name).length,
+  }))
   return seasons.length > 0 ? { seasons } : {}
 }

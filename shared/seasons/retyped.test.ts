@@ -51,10 +51,13 @@ it.each([
   [1, 38_00],
   [2, 46_00],
   [3, 60_00],
-])('with %i of three dates moved to a more expensive zone, a child’s season ticket costs %i', (moved, minor) => {
-  const dates = sold.flatMap((line, n) =>
-    n < moved ? withSharesOf([line], [single(line.eventId, 'Front', 28_00)]) : line,
-  )
-  const prices = pricesFor(dates, [pack]).filter(price => price.priceType === 'child')
-  expect(prices.map(price => ticketsMinor(atPackagePrice(dates, price, line => line)))).toEqual([minor])
-})
+])(
+  'with %i of three dates moved to a more expensive zone, a child’s season ticket costs %i',
+  (moved, minor) => {
+    const dates = sold.flatMap((line, n) =>
+      n < moved ? withSharesOf([line], [single(line.eventId, 'Front', 28_00)]) : line,
+    )
+    const prices = pricesFor(dates, [pack]).filter(price => price.priceType === 'child')
+    expect(prices.map(price => ticketsMinor(atPackagePrice(dates, price, line => line)))).toEqual([minor])
+  },
+)

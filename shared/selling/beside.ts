@@ -2,9 +2,9 @@ import { isForAnybody } from '../halls/seating-blocks'
 import type { Seat as PlanSeat } from '../halls/venue'
 import type { Place } from '../orders/order'
 import {
+  type AvailableBlock,
   aloneBeside,
   aloneCost,
-  type AvailableBlock,
   freeBlocks,
   middleOf,
   type SeatedPart,

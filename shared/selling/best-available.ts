@@ -1,5 +1,13 @@
 import { isForAnybody } from '../halls/seating-blocks'
-import { type AvailableBlock, freeBlocks, leastCost, type SeatRun, runsOf, type SeatedPart, take } from './free-seats'
+import {
+  type AvailableBlock,
+  freeBlocks,
+  leastCost,
+  runsOf,
+  type SeatedPart,
+  type SeatRun,
+  take,
+} from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
 import { splitRuns } from './split-group'
 

@@ -51,7 +51,8 @@ function feeAt(event: ChargeableEvent, venue: Charges) {
 }
 
 /** The fee on each ticket of this performance that is not free. */
-export const feeIn = (event: ChargeableEvent, venue: Charges): number => feeAt(event, venue)?.perTicketMinor ?? 0
+export const feeIn = (event: ChargeableEvent, venue: Charges): number =>
+  feeAt(event, venue)?.perTicketMinor ?? 0
 
 /** The tax included in this performance's prices. */
 export const taxIn = (event: ChargeableEvent, venue: Charges): Charges['tax'] =>

@@ -1,5 +1,5 @@
 import type { Point } from '../halls/row-order'
-import { type SeatingBlock, blocksOf, isForAnybody } from '../halls/seating-blocks'
+import { blocksOf, isForAnybody, type SeatingBlock } from '../halls/seating-blocks'
 import type { Seat, Section, Stage } from '../halls/venue'
 import { rivalsIn } from './rivals'
 
@@ -81,7 +81,8 @@ function fromFreeSeat(table: SeatingBlock, { isFree }: SeatedPart): SeatingBlock
 }
 
 /** A lower bound on the cost of `count` seats in a block. Only a single customer gets the bonus for a lone seat. */
-export const leastCost = (block: SeatingBlock, count: number) => block.lowestCost - (count === 1 ? aloneCost : 0)
+export const leastCost = (block: SeatingBlock, count: number) =>
+  block.lowestCost - (count === 1 ? aloneCost : 0)
 
 /**
  * The runs of `count` seats in a block that can be offered. They are available, in the right zones, have exactly

@@ -1,5 +1,5 @@
 import { distance, isForAnybody, type Point } from '../halls/seating-blocks'
-import { type AvailableBlock, middleOf, type SeatRun, runsOf, type SeatSpan, take } from './free-seats'
+import { type AvailableBlock, middleOf, runsOf, type SeatRun, type SeatSpan, take } from './free-seats'
 import { type Neighbours, neighboursOf, patchesOf } from './patches'
 import { spreadOf } from './seat-group'
 
@@ -45,7 +45,11 @@ export function splitRuns(
 }
 
 /** @param near where the rest of the group is */
-export function splitSeats(blocks: readonly AvailableBlock[], count: number, near?: Point): SeatRun[] | undefined {
+export function splitSeats(
+  blocks: readonly AvailableBlock[],
+  count: number,
+  near?: Point,
+): SeatRun[] | undefined {
   let best: SplitSeating | undefined
   const patches: Patch[] = []
   for (const { lowestCost, blocks: own } of byArea(blocks)) {
@@ -75,7 +79,11 @@ interface SplitSeating {
   cost: number
 }
 
-function better(best: SplitSeating | undefined, runs: SeatRun[], near: Point | undefined): SplitSeating | undefined {
+function better(
+  best: SplitSeating | undefined,
+  runs: SeatRun[],
+  near: Point | undefined,
+): SplitSeating | undefined {
   if (runs.length === 0) return best
   const cost = costOf(runs, near)
   return best && best.cost <= cost ? best : { runs, cost }
@@ -139,7 +147,11 @@ function patchOf(stretches: readonly CandidateSpan[], neighbours: Neighbours<Can
  * Yields sets of the fewest `rooms` that hold `count` seats, each around a different centre. The centres are the best
  * rooms, and the largest room, which always gives a result.
  */
-function* fewestRooms<R extends SeatingSpace>(rooms: readonly R[], count: number, near?: Point): Generator<R[]> {
+function* fewestRooms<R extends SeatingSpace>(
+  rooms: readonly R[],
+  count: number,
+  near?: Point,
+): Generator<R[]> {
   const largestFirst = [...rooms].sort((a, b) => b.length - a.length)
   const pieces = fewestPieces(largestFirst, count)
   if (pieces === undefined) return
@@ -163,7 +175,11 @@ function fewestPieces(largestFirst: readonly SeatingSpace[], count: number): num
 }
 
 /** The number of seats in the `pieces` largest rooms, ignoring those in `without`. */
-function lengthOf(largestFirst: readonly SeatingSpace[], pieces: number, without: readonly SeatingSpace[]): number {
+function lengthOf(
+  largestFirst: readonly SeatingSpace[],
+  pieces: number,
+  without: readonly SeatingSpace[],
+): number {
   let seats = 0
   let left = pieces
   for (const room of largestFirst) {
@@ -259,7 +275,11 @@ function costOf(runs: readonly SeatRun[], near: Point | undefined): number {
 const apartCost = 1_000
 
 /** Seats `count` people in the stretches, filling the first one and avoiding seating anyone alone. */
-function seated(stretches: readonly CandidateSpan[], count: number, near: Point | undefined): SeatRun[] | undefined {
+function seated(
+  stretches: readonly CandidateSpan[],
+  count: number,
+  near: Point | undefined,
+): SeatRun[] | undefined {
   let rest = count
   const sizes = stretches.map(({ length }) => {
     const size = Math.min(length, rest)

@@ -1,5 +1,5 @@
 import type { Place } from '../orders/order'
-import { freeBlocks, fromCentre, type SeatRun, runsOf, type SeatedPart } from './free-seats'
+import { freeBlocks, fromCentre, runsOf, type SeatedPart, type SeatRun } from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
 
 /** Seats of a group that are side by side. */

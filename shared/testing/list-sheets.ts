@@ -32,7 +32,9 @@ export function read(content: string | Uint8Array, answers: ImportAnswers = {}) 
   return {
     ...understood,
     entries: understood.found.entries,
-    asked: Object.fromEntries(understood.questions.map(question => [question.key, question.isOpen ? 'open' : question.count])),
+    asked: Object.fromEntries(
+      understood.questions.map(question => [question.key, question.isOpen ? 'open' : question.count]),
+    ),
     reasons: understood.rejected.map(rejection => `${rejection.line} ${rejection.reason}`),
   }
 }

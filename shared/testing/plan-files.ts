@@ -7,7 +7,11 @@ import { problemsOf } from '../halls/problems'
 import { planFilesText } from '../languages/en/halls/files'
 
 /** Reads a file, and checks that its plan could be stored. */
-export function tried(file: string | Uint8Array, answers: PlanAnswers = {}, before?: HallPlan): PlanImportPreview {
+export function tried(
+  file: string | Uint8Array,
+  answers: PlanAnswers = {},
+  before?: HallPlan,
+): PlanImportPreview {
   const bytes = typeof file === 'string' ? strToU8(file) : file
   const trial = trialOf(openPlanFile(bytes), {
     names: planFilesText.names,

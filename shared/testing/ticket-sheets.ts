@@ -69,7 +69,9 @@ export function read(lines: string[], answers: ImportAnswers = {}, now = '2027-0
   return {
     entries,
     seats: entries.flatMap(entry => entry.tickets.map((_, n) => placeText(entry, n, venue))),
-    asked: Object.fromEntries(questions.map(question => [question.key, question.isOpen ? 'open' : question.answer])),
+    asked: Object.fromEntries(
+      questions.map(question => [question.key, question.isOpen ? 'open' : question.answer]),
+    ),
     reasons: rejected.map(rejection => `${rejection.line} ${rejection.reason}`),
   }
 }

@@ -11,7 +11,11 @@ const venue: VenueTerms = {
   ...smallVenue,
   timeZone: 'Europe/London',
   currency: 'GBP',
-  performances: smallVenue.performances.map(performance => ({ ...performance, currency: 'GBP', agencies: [] })),
+  performances: smallVenue.performances.map(performance => ({
+    ...performance,
+    currency: 'GBP',
+    agencies: [],
+  })),
   sections: { ...smallVenue.sections, S: rowsOf([...'ABCDEF']), C: rowsOf(['Z']) },
 }
 

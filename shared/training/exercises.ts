@@ -41,7 +41,9 @@ const rules = {
   change: ofSold(order => {
     if (order.lines.length !== 1) return 'notOne'
     if (!has(order, 'cash')) return 'notCash'
-    return order.payments.some(payment => (payment.tenderedMinor ?? 0) > payment.amountMinor) ? 'right' : 'noChange'
+    return order.payments.some(payment => (payment.tenderedMinor ?? 0) > payment.amountMinor)
+      ? 'right'
+      : 'noChange'
   }),
   family: ofSold(({ lines }) => {
     if (lines.length !== 4) return 'notFour'

@@ -26,7 +26,10 @@ function pastTheNight(endMs: number, minutes: number, timeZone: string): number 
 }
 
 /** An offer expires by the time the doors open, unless that leaves no time to respond. */
-export function offerEnd(event: EventStartTimes, offer: { nowMs: number; minutes: number; timeZone: string }): string {
+export function offerEnd(
+  event: EventStartTimes,
+  offer: { nowMs: number; minutes: number; timeZone: string },
+): string {
   const { nowMs, minutes, timeZone } = offer
   const endMs = Math.min(pastTheNight(nowMs + minutes * minuteMs, minutes, timeZone), doorsMs(event))
   return new Date(Math.max(endMs, nowMs + foyerMinutes * minuteMs)).toISOString()

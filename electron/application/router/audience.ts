@@ -16,7 +16,9 @@ type KioskCall = { input: unknown; context: RouterPage; signal: AbortSignal | un
 
 /** The compiler requires a method for each procedure. None receives a user, because the visit tracks its own customer. */
 type KioskMethods = {
-  [Own in KioskProcedureName]: DomainRoutes<'audience', never>[Own] extends (...given: infer Given) => infer Said
+  [Own in KioskProcedureName]: DomainRoutes<'audience', never>[Own] extends (
+    ...given: infer Given
+  ) => infer Said
     ? (
         ...given: Given extends [unknown, infer Input, infer Signal, unknown]
           ? [Input, Signal]

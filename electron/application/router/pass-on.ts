@@ -42,7 +42,9 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
       const serve = async (call: ForwardedCall) => {
         const training = call.context.session.practice?.services
         if (procedure['~orpc'].meta.isOfOfflineService && !training) {
-          const offlineServices = (await options.offlineServices()) as unknown as ByName<{ routes: ForwardedMethods }>
+          const offlineServices = (await options.offlineServices()) as unknown as ByName<{
+            routes: ForwardedMethods
+          }>
           return (
             (await offlineServices[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
           )

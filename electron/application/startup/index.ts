@@ -5,7 +5,7 @@ import type { TillOrders } from '../../terminal/till-orders'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type RouterPage } from '../router/page'
 import { running } from '../router/services'
-import { beginLife, type AppLifecycle } from './life'
+import { type AppLifecycle, beginLife } from './life'
 import type { AppOptions } from './options'
 
 export type { SystemPrinters } from '../../services/paper/system/host'

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { fileSecrets, keptIn, readAccess, removeAccess, writeAccess } from '../../cluster/data-folder'
 import type { NodeAgent } from '../../cluster/node-agent'
 import { defaultNamespace } from '../../data/keyspace'
-import { type TillAccessService, createAccess } from '../../services/tills/access'
+import { createAccess, type TillAccessService } from '../../services/tills/access'
 import type { Services } from '../capabilities'
 import type { AppOptions } from './options'
 

@@ -1,7 +1,7 @@
 import { keptIn } from '../../cluster/data-folder'
 import type { Clock } from '../../platform/clock'
 import type { Restorer } from '../../services/backups/rescue'
-import { topologyOf, type ComputerContext } from '../../services/computers/topology'
+import { type ComputerContext, topologyOf } from '../../services/computers/topology'
 import { addressNear } from '../../services/tills/invitations/own-addresses'
 import type { Home } from '../../terminal/home'
 import type { Running } from '../../terminal/running'

@@ -9,7 +9,11 @@ import { statesOf } from '../../terminal/states'
 import type { FoundCluster } from './find-cluster'
 import type { AppOptions } from './options'
 
-type SharedHomeOptions = AppOptions & { cluster: FoundCluster; access: TillAccessService; signal: AbortSignal }
+type SharedHomeOptions = AppOptions & {
+  cluster: FoundCluster
+  access: TillAccessService
+  signal: AbortSignal
+}
 
 /** The first computer's node normally restarts well within this time. */
 const sellsWithinMs = 30_000
@@ -19,12 +23,19 @@ export async function untilSelling(nodeAgent: NodeAgent, signal: AbortSignal): P
 }
 
 /** Keeps the till's endpoints in sync with the voting nodes, leader first. */
-export async function followVoters(nodeAgent: NodeAgent, { access, signal }: SharedHomeOptions): Promise<void> {
+export async function followVoters(
+  nodeAgent: NodeAgent,
+  { access, signal }: SharedHomeOptions,
+): Promise<void> {
   for await (const { endpoints } of statesOf(nodeAgent, signal)) access.followVoters(endpoints)
 }
 
 /** Turns a running till into one of its venue's computers. Its pages, sessions and baskets are preserved. */
-export async function moveIn(joined: Joined, options: SharedHomeOptions, running: Running): Promise<NodeAgent> {
+export async function moveIn(
+  joined: Joined,
+  options: SharedHomeOptions,
+  running: Running,
+): Promise<NodeAgent> {
   const { cluster, access } = options
   const nodeAgent = await access.share(joined, async () => {
     const nodeAgent = await followNodeAgent({ ...options, keeper: joined.keeper, stays: options.hasWindow })
@@ -45,7 +56,11 @@ export async function moveIn(joined: Joined, options: SharedHomeOptions, running
 }
 
 /** Shrinks this computer's cluster to one node, and hands that node to a node agent. @throws Refusal `CLUSTER_BUSY` */
-export async function shareVenue(username: string, terminal: Terminal, options: SharedHomeOptions): Promise<NodeAgent> {
+export async function shareVenue(
+  username: string,
+  terminal: Terminal,
+  options: SharedHomeOptions,
+): Promise<NodeAgent> {
   const { connection, replica, terminalId, clock, running } = terminal
   const { nodes } = options.cluster
   if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')

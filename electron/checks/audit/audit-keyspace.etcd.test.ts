@@ -6,7 +6,12 @@ import { put, remove } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { loadDemo } from '../../services/demo/venue'
 import { heldBack, seatedArea } from '../../services/events/seated-area'
-import { type Business, copyOf, openBusiness, type StoredKeyValues } from '../../tools/testing/corruptions/business'
+import {
+  type Business,
+  copyOf,
+  openBusiness,
+  type StoredKeyValues,
+} from '../../tools/testing/corruptions/business'
 import { corruptChain } from '../../tools/testing/corruptions/corrupt-chain'
 import { corruptDrawers, harmlessToDrawers } from '../../tools/testing/corruptions/corrupt-drawers'
 import { corruptGoods } from '../../tools/testing/corruptions/corrupt-goods'

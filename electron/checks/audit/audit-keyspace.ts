@@ -1,8 +1,8 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import type { LeftOpen } from '#shared/backups/left-open'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, type StoredShown } from '../../data/keyspace'
 import type { GiveWay } from './giving-way'
-import { setTimeout as pause } from 'node:timers/promises'
 import { readingInto } from './reading'
 import { type Facts, noFacts } from './reading/facts'
 import { leftOpenOf } from './reading/restore-notes'
@@ -16,10 +16,7 @@ const patienceMs = 5_000
  * Finds expired leases whose baskets or holds still exist. A lease that expired after the keys were read, and whose keys
  * were deleted with it, is not a violation.
  */
-async function findLeasesOver(
-  connection: Connection,
-  { baskets, claims }: Facts,
-): Promise<Set<string>> {
+async function findLeasesOver(connection: Connection, { baskets, claims }: Facts): Promise<Set<string>> {
   const hanging = new Map<string, string>()
   for (const [key, { leaseId }] of [...baskets, ...claims])
     if (leaseId !== undefined) hanging.set(leaseId, key)

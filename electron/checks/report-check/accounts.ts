@@ -54,7 +54,11 @@ export function accountFigures(
 }
 
 /** Closed months keep their stored lines. Any remaining difference for that period is posted to the first open day. */
-function withClosed(lines: AccountPosting[], { closedMonths }: VenueAccounts, currency: string): AccountPosting[] {
+function withClosed(
+  lines: AccountPosting[],
+  { closedMonths }: VenueAccounts,
+  currency: string,
+): AccountPosting[] {
   const last = closedMonths.at(-1)
   if (!last) return lines
   const next = new Date(`${last.month}-01`)
@@ -62,7 +66,9 @@ function withClosed(lines: AccountPosting[], { closedMonths }: VenueAccounts, cu
   const firstOpen = next.toISOString().slice(0, 10)
   const stored = closedMonths
     .flatMap(({ books }) => books.filter(own => own.report === 'journal' && own.currency === currency))
-    .flatMap(({ rows }) => rows.map(([day, account, rate, minor]) => [day, account, minor, rate] as AccountPosting))
+    .flatMap(({ rows }) =>
+      rows.map(([day, account, rate, minor]) => [day, account, minor, rate] as AccountPosting),
+    )
   return [
     ...stored,
     ...stored.map(([, account, minor, ...rate]): AccountPosting => [firstOpen, account, -minor, ...rate]),
@@ -113,7 +119,11 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
 }
 
 /** Sales lines. A ticket is a liability at its sale price until it is returned or its performance takes place. */
-function* soldLines(order: Order, { starts }: VenueAccounts, dayOf: AccountingDayResolver): Generator<AccountPosting> {
+function* soldLines(
+  order: Order,
+  { starts }: VenueAccounts,
+  dayOf: AccountingDayResolver,
+): Generator<AccountPosting> {
   if (!wasPaid(order)) return
   const soldFor = new Map<TicketLine, number>()
   for (const { line, tickets, kept, fee, ...dated } of bookedEntries(withoutGoods(order))) {
@@ -143,7 +153,11 @@ const outside: Partial<Record<Movement['kind'], Account>> = {
 }
 const ofDrawer = ({ drawer }: { drawer: number }): Account => (drawer === 0 ? 'safe' : 'cash')
 
-function* venueLines(venue: VenueAccounts, currency: string, dayOf: AccountingDayResolver): Generator<AccountPosting> {
+function* venueLines(
+  venue: VenueAccounts,
+  currency: string,
+  dayOf: AccountingDayResolver,
+): Generator<AccountPosting> {
   const isOurs = (item: { currency: string }) => item.currency === currency
   for (const { day, kind, from, to, amountMinor } of venue.movements.filter(isOurs)) {
     const beyond = outside[kind] ?? 'differences'
@@ -171,7 +185,9 @@ function* countLines(
   const inShift = new Map<number | undefined, number>()
   const add = (shift: EntryTime['shift'], minor: number) =>
     inShift.set(shift?.number, (inShift.get(shift?.number) ?? 0) + minor)
-  for (const { from, to, amountMinor } of venue.movements.filter(movement => movement.currency === currency)) {
+  for (const { from, to, amountMinor } of venue.movements.filter(
+    movement => movement.currency === currency,
+  )) {
     add(from, -amountMinor)
     add(to, amountMinor)
   }

@@ -27,7 +27,11 @@ export interface CashFigure {
   right: number
 }
 
-type AddCashFigure = (side: 'says' | 'right', figure: Omit<CashFigure, 'says' | 'right'>, minor: number) => void
+type AddCashFigure = (
+  side: 'says' | 'right',
+  figure: Omit<CashFigure, 'says' | 'right'>,
+  minor: number,
+) => void
 
 export function cashFigures(cash: Cash): CashFigure[] {
   const figures = new Map<string, CashFigure>()

@@ -192,7 +192,8 @@ export function ticketEntries(order: Order): TicketEntry[] {
 export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
     ({ tickets, at }) =>
-      tickets < 0 || !order.payments.some(payment => payment.method === 'before' && !payment.isDeposit && payment.at === at),
+      tickets < 0 ||
+      !order.payments.some(payment => payment.method === 'before' && !payment.isDeposit && payment.at === at),
   )
 
 /** Each date of a season ticket is reported under its package's name. */

@@ -54,7 +54,8 @@ export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
   const entry = (booked: Booked, net: number) => ({ ...booked, what: 'deposits', pieces: 0, net })
   const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
-  const usedMinor = total(taken.map(payment => payment.amountMinor)) - total(returned.map(refund => refund.amountMinor))
+  const usedMinor =
+    total(taken.map(payment => payment.amountMinor)) - total(returned.map(refund => refund.amountMinor))
   // The venue also holds refunds due for goods until they are paid out.
   const forTickets = withoutGoods(order).refunds
   const forGoods = order.refunds
@@ -62,10 +63,15 @@ export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
     .map((refund, n) => ({ ...refund, amountMinor: refund.amountMinor - (forTickets[n]?.amountMinor ?? 0) }))
     .filter(({ status, amountMinor }) => status && amountMinor > 0)
   return [
-    ...forGoods.map(refund => entry(bookedAs(order, refund.dueSince ?? refund.at, refund.operationId), refund.amountMinor)),
+    ...forGoods.map(refund =>
+      entry(bookedAs(order, refund.dueSince ?? refund.at, refund.operationId), refund.amountMinor),
+    ),
     ...taken.map(payment =>
       entry(
-        { ...bookedAs(order, payment.at, payment.takenIn), ...(payment.method === 'before' && { shift: undefined }) },
+        {
+          ...bookedAs(order, payment.at, payment.takenIn),
+          ...(payment.method === 'before' && { shift: undefined }),
+        },
         payment.amountMinor,
       ),
     ),

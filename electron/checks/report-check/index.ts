@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import { fromTheNewest } from '../../cluster/etcd/from-the-newest'
 import type { Connection } from '../../cluster/etcd/model'
-import { type WarehouseSnapshot, keepOnly, withCopyNow } from '../../data/warehouse/read-now'
+import { keepOnly, type WarehouseSnapshot, withCopyNow } from '../../data/warehouse/read-now'
 import { summarySheets } from '../../data/warehouse/summary/workbook'
 import type { Log } from '../../platform/logging/log'
 import { accountFigures } from './accounts'
@@ -10,8 +10,7 @@ import { audienceFigures } from './audience'
 import { type CashFigure, cashFigures } from './drawers'
 import type { EntryTime } from './entries'
 import { dayName, figuresOf } from './figures'
-import { checks, reported, type Scope } from './reported'
-import { addTo, type ReportedFigures } from './reported'
+import { addTo, checks, type ReportedFigures, reported, type Scope } from './reported'
 import { statementFigures } from './statements'
 import { storedAt } from './stored'
 import { taxFigures } from './tax'
@@ -141,7 +140,10 @@ async function causesAmong(
  * The report check's figures, plus per-production totals of the figures for individual dates.
  * @param productionIds by event; an event without one counts as its own production
  */
-function withRuns(figures: ReportedFigures, productionIds: ReadonlyMap<string, string | undefined>): ReportedFigures {
+function withRuns(
+  figures: ReportedFigures,
+  productionIds: ReadonlyMap<string, string | undefined>,
+): ReportedFigures {
   const all = new Map(figures)
   for (const [name, amount] of figures) {
     const [report, row = '', column = ''] = name.split('\t')

@@ -13,7 +13,10 @@ interface ZoneCapacity {
 }
 
 const topOf = (types: readonly TicketType[]) =>
-  Math.max(0, ...types.flatMap(type => type.prices).map(price => Math.ceil(price.priceMinor / (price.party ?? 1))))
+  Math.max(
+    0,
+    ...types.flatMap(type => type.prices).map(price => Math.ceil(price.priceMinor / (price.party ?? 1))),
+  )
 
 /** Iterates over an event's inventory seat by seat. */
 export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unusable }: StoredProgramme) {
@@ -28,7 +31,9 @@ export function placesOf({ eventId }: Event, { areas, sections, ticketTypes, unu
       places.set(area.areaId, { zone: area.name, topMinor, capacity })
       continue
     }
-    const section = sections.find(section => section.venueId === area.venueId && section.sectionId === area.sectionId)
+    const section = sections.find(
+      section => section.venueId === area.venueId && section.sectionId === area.sectionId,
+    )
     for (const { slot, zone, insteadOf } of section?.rows.flatMap(row => row.seats) ?? []) {
       const selling = types.filter(({ sells }) => sells.by === 'zones' && sells.zones.includes(zone))
       const seat = { zone: selling[0]?.name ?? noZone, topMinor: topOf(selling), capacity: insteadOf ? 0 : 1 }

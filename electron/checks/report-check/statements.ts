@@ -25,7 +25,10 @@ export function statementFigures(orders: readonly Order[]): ReportedFigures {
         .map(({ method, amountMinor }) => ({ method, amountMinor: -amountMinor })),
     ]
     const all = total(paid.map(payment => payment.amountMinor))
-    const byCard = Math.min(all, total(paid.map(payment => (payment.method === 'card' ? payment.amountMinor : 0))))
+    const byCard = Math.min(
+      all,
+      total(paid.map(payment => (payment.method === 'card' ? payment.amountMinor : 0))),
+    )
     for (const [eventId, takings] of byEvent)
       addTo(figures, 'statement-cards', eventId, {
         card: byCard > 0 ? Math.round((takings * byCard) / all) : 0,

@@ -1,7 +1,7 @@
 import { detailOf } from '#shared/contract/actions'
 import type { Place } from '#shared/orders/order'
 import type { Connection } from '../../cluster/etcd/model'
-import { type Decoded, type AuditedAction, keyspace } from '../../data/keyspace'
+import { type AuditedAction, type Decoded, keyspace } from '../../data/keyspace'
 
 interface RecordDecoder<Value> {
   prefix(): string

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
 import { type EntryTime, priceNameOf, ticketEntries, wasPaid } from './entries'
 import { withoutGoods } from './goods'
-import { type StoredProgramme, placesOf } from './places'
+import { placesOf, type StoredProgramme } from './places'
 import { addTo, type ReportedFigures } from './reported'
 
 /** The figures that the production reports must show across all productions, for these orders in one currency. */
@@ -57,7 +57,9 @@ function averagesOf(figures: ReportedFigures): [string, number][] {
     .filter(name => name.endsWith('\tcomps'))
     .map(name => {
       const beside = (column: string) => name.replace(/comps$/, column)
-      const [sold = 0, comps = 0, sales = 0] = ['sold', 'comps', 'sales'].map(column => figures.get(beside(column)))
+      const [sold = 0, comps = 0, sales = 0] = ['sold', 'comps', 'sales'].map(column =>
+        figures.get(beside(column)),
+      )
       return [beside('average'), sold === comps ? 0 : Math.round(sales / (sold - comps))]
     })
 }

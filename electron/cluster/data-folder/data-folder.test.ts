@@ -243,18 +243,21 @@ describe('a data folder that cannot be used', () => {
     },
   )
 
-  it.skipIf(!mayMount)('is reported as being on a read-only disk (only where one can be mounted)', async () => {
-    await run('mount', ['-t', 'tmpfs', '-o', 'ro', 'none', dataDir])
-    try {
-      for (const path of [dataDir, join(dataDir, 'new', 'till')])
-        expect(await failure(path)).toHaveProperty(
-          'message',
-          `The data folder ${path} is on a read-only disk. Choose another folder with --data-dir.`,
-        )
-    } finally {
-      await run('umount', [dataDir])
-    }
-  })
+  it.skipIf(!mayMount)(
+    'is reported as being on a read-only disk (only where one can be mounted)',
+    async () => {
+      await run('mount', ['-t', 'tmpfs', '-o', 'ro', 'none', dataDir])
+      try {
+        for (const path of [dataDir, join(dataDir, 'new', 'till')])
+          expect(await failure(path)).toHaveProperty(
+            'message',
+            `The data folder ${path} is on a read-only disk. Choose another folder with --data-dir.`,
+          )
+      } finally {
+        await run('umount', [dataDir])
+      }
+    },
+  )
 
   it.runIf(existsSync('/dev/full'))(
     'is reported as being on a full disk, whichever start-up file failed (only where /dev/full exists)',

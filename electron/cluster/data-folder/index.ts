@@ -1,12 +1,11 @@
-import { setTimeout as delay } from 'node:timers/promises'
-import { hasEnded, identifySelf, type ProcessIdentity } from '../../platform/os/processes'
-import { ClaimFiles } from './claim-files'
-import { dataFolderFailure } from './failure'
 import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
 import { coded } from '#shared/languages/coded'
 import { readJsonFile } from '../../platform/files/json-file'
-import { DataFolderFailure } from './failure'
+import { hasEnded, identifySelf, type ProcessIdentity } from '../../platform/os/processes'
+import { ClaimFiles } from './claim-files'
+import { DataFolderFailure, dataFolderFailure } from './failure'
 import { type RunRecord, readRunning, removeRunRecord, writeRunRecord } from './run-record'
 
 /**

@@ -50,8 +50,11 @@ describe('the default folders', () => {
       'C:\\Users\\ada\\AppData\\Local\\TickETCD Box Office\\Cache',
     ],
     [at('darwin', { TICKETCD_DATA_DIR: '/till', TICKETCD_CACHE_DIR: '/pool' }), '/till', '/pool'],
-  ])('follow the platform’s conventions, unless the environment overrides them', (surroundings, dataDir, cacheDir) => {
-    expect(defaultDataDir(surroundings)).toBe(dataDir)
-    expect(defaultCacheDir(surroundings)).toBe(cacheDir)
-  })
+  ])(
+    'follow the platform’s conventions, unless the environment overrides them',
+    (surroundings, dataDir, cacheDir) => {
+      expect(defaultDataDir(surroundings)).toBe(dataDir)
+      expect(defaultCacheDir(surroundings)).toBe(cacheDir)
+    },
+  )
 })

@@ -16,7 +16,11 @@ import { nameIn } from './rules/view'
 import { isServing, leaderIn } from './rules/word'
 
 /** Admin decisions about the computers. Each is recorded in the roster, and the leader's node agent carries it out. */
-export function decisions({ identity, memory, sight }: NodeAgentDependencies, links: AgentLinks, node: OwnNode) {
+export function decisions(
+  { identity, memory, sight }: NodeAgentDependencies,
+  links: AgentLinks,
+  node: OwnNode,
+) {
   const change = (edit: (roster: Roster) => Roster) =>
     memory.commit(({ roll: roster }) => ({ roll: edit(roster) }))
 

@@ -1,5 +1,5 @@
 import type { Log } from '../../platform/logging/log'
-import type { Identity, AgentMemory } from './record'
+import type { AgentMemory, Identity } from './record'
 import type { Sight } from './rules/word'
 
 /** A node agent's files are in `folder`, which is a subfolder of the data folder. */

@@ -7,7 +7,11 @@ export const isDependedOn = (roster: Roster, id: string): boolean =>
   dataKeepersIn(roster).includes(id) && idsIn(roster).length > 1
 
 /** @returns a check that keeps this computer awake for as long as it holds the data of other computers' tills */
-export function stayAwake({ identity, memory, log }: Pick<NodeAgentDependencies, 'identity' | 'memory' | 'log'>) {
+export function stayAwake({
+  identity,
+  memory,
+  log,
+}: Pick<NodeAgentDependencies, 'identity' | 'memory' | 'log'>) {
   let lock: WakeLock | undefined
   return async (): Promise<void> => {
     if (!isDependedOn(memory.now.roll, identity.id)) {

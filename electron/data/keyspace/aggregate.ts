@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { decodeIdPart, encodeIdPart } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { KeyValue } from '../../cluster/etcd/model'
-import type { AnyTraits, AggregateTraits } from './traits'
+import type { AggregateTraits, AnyTraits } from './traits'
 
 export type DecodeProblem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
 

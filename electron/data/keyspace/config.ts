@@ -40,9 +40,16 @@ export interface SettingAggregate<S extends z.ZodType> extends Omit<Aggregate<S,
 function setting<S extends z.ZodType>(
   name: string,
   schema: S,
-  overrides: Pick<AggregateTraits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<z.output<S>>,
+  overrides: Pick<AggregateTraits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<
+      z.output<S>
+    >,
 ): SettingAggregate<S> {
-  const kind = aggregate('config', ['name'], schema, { kept: true, person: 'nobody', repeats: [], ...overrides })
+  const kind = aggregate('config', ['name'], schema, {
+    kept: true,
+    person: 'nobody',
+    repeats: [],
+    ...overrides,
+  })
   return { ...kind, key: () => kind.key(name) }
 }
 

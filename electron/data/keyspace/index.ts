@@ -8,10 +8,10 @@ export {
   cardDayKey,
   closingHash,
   closingKey,
+  type DrawerNumberSeries,
   drawerKey,
   movementKey,
   noSeries,
-  type DrawerNumberSeries,
   seriesKey,
   settlementKey,
 } from './drawers'
@@ -37,7 +37,7 @@ export {
   problemWith,
 } from './kinds'
 export { type LogQuestion, logsSince } from './logs'
-export { mailKey, outboxKey, type MailFolder, type StoredMail } from './mail'
+export { type MailFolder, mailKey, outboxKey, type StoredMail } from './mail'
 export type { ClosedMonth } from './months'
 export { noEvent, type StoredSubscription, textAtMost } from './notifications'
 export { claimKey, claimsOf, oldCodeKeys, oldCodePrefix, purchasesOf } from './order-texts'
@@ -48,8 +48,8 @@ export { printable } from './printable'
 export { type RestoreEpoch, restoreEpochKey } from './recovery'
 export type { StoredSigner } from './signing'
 export type {
-  AuditRecord,
   AuditedAction,
+  AuditRecord,
   RunningTask,
   StoredLostSale,
   StoredPresence,

@@ -138,7 +138,10 @@ export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } 
 export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
 
 /** The problem with a stored value, or undefined if its kind can read it. */
-export function problemWith(key: string, text: string): { problem: DecodeProblem; detail: string } | undefined {
+export function problemWith(
+  key: string,
+  text: string,
+): { problem: DecodeProblem; detail: string } | undefined {
   const kind = kindOf(key)
   if (!kind) return { problem: 'unknown-key', detail: 'no kind of key has this name' }
   const decoded = kind.decode(text)

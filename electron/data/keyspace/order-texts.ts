@@ -38,7 +38,9 @@ export function purchasesOf(order: Order): Map<string, string> {
       const kind = `${ticketType} ${priceType}`
       tickets.set(kind, { ticketType, priceType, quantity: (tickets.get(kind)?.quantity ?? 0) + 1 })
     }
-    const givenBack = order.refunds.flatMap(refund => refund.lines).filter(line => line.eventId === eventId).length
+    const givenBack = order.refunds
+      .flatMap(refund => refund.lines)
+      .filter(line => line.eventId === eventId).length
     const summary = {
       orderId,
       number,

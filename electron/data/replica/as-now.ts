@@ -28,10 +28,16 @@ export function withEventsNow<Owner extends WithTickets>(
     ...owner,
     lines: lines.map(line => now(line, !kept.has(line))),
     ...(cancelled && {
-      cancelled: cancelled.map(cancellation => ({ ...cancellation, lines: cancellation.lines.map(line => now(line, false)) })),
+      cancelled: cancelled.map(cancellation => ({
+        ...cancellation,
+        lines: cancellation.lines.map(line => now(line, false)),
+      })),
     }),
     ...(exchanges && {
-      exchanges: exchanges.map(exchange => ({ ...exchange, from: exchange.from.map(line => now(line, true)) })),
+      exchanges: exchanges.map(exchange => ({
+        ...exchange,
+        from: exchange.from.map(line => now(line, true)),
+      })),
     }),
   }
 }

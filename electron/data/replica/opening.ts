@@ -1,4 +1,4 @@
-import type { KeyValueChange, Connection } from '../../cluster/etcd/model'
+import type { Connection, KeyValueChange } from '../../cluster/etcd/model'
 import { eventOfPlace, shelvedIn, shelvedKinds } from './shelf'
 import type { ReplicaState, Touched } from './state'
 

@@ -1,13 +1,13 @@
 import type { Drawer } from '#shared/drawers/shift'
 import { type ClaimState, slotState } from '#shared/selling/occupancy'
-import type { KeyValueChange, KeyValue } from '../../cluster/etcd/model'
+import type { KeyValue, KeyValueChange } from '../../cluster/etcd/model'
 import {
   type Claim,
   isOfLaterKind,
+  type KioskCollection,
   keyspace,
   kindAndParts,
   type LogQuestion,
-  type KioskCollection,
   passwordMark,
   presenterIn,
   type StoredBasket,

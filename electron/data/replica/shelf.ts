@@ -4,7 +4,10 @@ import type { ReplicaState } from './state'
 import { settingOf } from './venue-settings'
 
 /** The value of `config:shelf`. See docs/internals/cluster.md. */
-export type ArchiveBoundary = Pick<ReturnType<typeof keyspace.config.shelf.read>, 'before' | 'except' | 'users'>
+export type ArchiveBoundary = Pick<
+  ReturnType<typeof keyspace.config.shelf.read>,
+  'before' | 'except' | 'users'
+>
 
 /** The kinds of key that a till reads only when a shelved event is opened. Their keys begin with the event's id. */
 export const shelvedKinds = [keyspace.claim, keyspace.lent]
@@ -13,7 +16,10 @@ export const shelvedKinds = [keyspace.claim, keyspace.lent]
  * @returns a test for whether an event is shelved. An event that is listed at `nowMs` is never shelved, regardless of
  * other tills' clocks.
  */
-export function shelvedBy(shelf: ArchiveBoundary | undefined, nowMs: number): (event: Event | undefined) => boolean {
+export function shelvedBy(
+  shelf: ArchiveBoundary | undefined,
+  nowMs: number,
+): (event: Event | undefined) => boolean {
   if (!shelf) return () => false
   const beforeMs = Math.min(nowMs, Date.parse(shelf.before))
   const except = new Set(shelf.except)

@@ -8,9 +8,9 @@ import type { Section, Venue } from '#shared/halls/venue'
 import type { Place } from '#shared/orders/order'
 import type { UserSummary } from '#shared/users/contract'
 import type {
+  KioskCollection,
   LentBlock,
   LogQuestion,
-  KioskCollection,
   StoredBasket,
   StoredLostSale,
   StoredPresence,

@@ -27,9 +27,11 @@ export function venueCharges(state: ReplicaSettings): Charges {
 export const venueFormatVersion = (state: ReplicaSettings): number =>
   settingOf(state, 'level')?.level ?? formatVersions.first
 
-export const drawerRulesOf = (state: ReplicaSettings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
+export const drawerRulesOf = (state: ReplicaSettings): DrawerRules =>
+  settingOf(state, 'drawers') ?? usualRules
 
-export const holdRulesOf = (state: ReplicaSettings): HoldRules => settingOf(state, 'holds')?.rules ?? usualHoldRules
+export const holdRulesOf = (state: ReplicaSettings): HoldRules =>
+  settingOf(state, 'holds')?.rules ?? usualHoldRules
 
 export const audienceRulesOf = (state: ReplicaSettings): KioskRules =>
   settingOf(state, 'audience') ?? usualAudienceRules

@@ -1,7 +1,7 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, it, onTestFinished } from 'vitest'
-import { append, type WarehouseRow, typeOf } from './append'
-import { type WarehouseColumn, count, day, flag, instant, minor, optional, text } from './schema/column'
+import { append, typeOf, type WarehouseRow } from './append'
+import { count, day, flag, instant, minor, optional, text, type WarehouseColumn } from './schema/column'
 
 /** Appends the values to a table of one column, and reads them back as DuckDB prints them. */
 async function through(column: WarehouseColumn, values: readonly unknown[], select = 'own::VARCHAR') {

@@ -14,7 +14,7 @@ import {
   VARCHAR,
 } from '@duckdb/node-api'
 import duckdb, { type Vector } from '@duckdb/node-bindings'
-import type { WarehouseColumn, ColumnKind, WarehouseTable } from './schema/column'
+import type { ColumnKind, WarehouseColumn, WarehouseTable } from './schema/column'
 
 export type WarehouseRow = Readonly<Record<string, unknown>>
 

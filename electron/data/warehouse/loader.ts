@@ -5,7 +5,7 @@ import type { Log } from '../../platform/logging/log'
 import { type Aggregate, keyspace, prefixEnd } from '../keyspace'
 import { type FactSource, tellings } from './facts/rows'
 import type { AnyTable } from './schema/tables'
-import type { WarehousePosition, Replacement, Store } from './store'
+import type { Replacement, Store, WarehousePosition } from './store'
 import { withBlocks } from './with-blocks'
 
 /**

@@ -54,7 +54,9 @@ export async function openStoreFile(file: string): Promise<StoreFile> {
     },
     async beside(work) {
       while (replacing) await replacing.catch(() => {})
-      const read = database.connect().then(connection => work(connection).finally(() => connection.closeSync()))
+      const read = database
+        .connect()
+        .then(connection => work(connection).finally(() => connection.closeSync()))
       reads.add(read)
       return read.finally(() => reads.delete(read))
     },

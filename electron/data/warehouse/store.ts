@@ -6,7 +6,7 @@ import {
   TIMESTAMP,
   VARCHAR,
 } from '@duckdb/node-api'
-import { append, type WarehouseRow, typeOf } from './append'
+import { append, typeOf, type WarehouseRow } from './append'
 import { type AnyTable, sales, schemaVersion, tables } from './schema/tables'
 import { openStoreFile, type StoreFile } from './store-file'
 

@@ -127,17 +127,14 @@ const unreadable: Record<string, () => Promise<() => void>> = {
     return () => other.close()
   },
 }
-it.each(Object.entries(unreadable))(
-  'cannot read %s, and rebuilds the copy on request',
-  async (_, make) => {
-    await warehouse.close()
-    const letGo = await make()
-    await sell(2)
-    warehouse = openWarehouse()
-    await expect(taken()).rejects.toMatchObject({ code: 'REPORTS_NOT_READY' })
-    await eventually(() => expect(warehouse.state()).toMatchObject({ phase: 'failed' }))
-    letGo()
-    await warehouse.rebuild()
-    await untilTaken(2 * adultMinor)
-  },
-)
+it.each(Object.entries(unreadable))('cannot read %s, and rebuilds the copy on request', async (_, make) => {
+  await warehouse.close()
+  const letGo = await make()
+  await sell(2)
+  warehouse = openWarehouse()
+  await expect(taken()).rejects.toMatchObject({ code: 'REPORTS_NOT_READY' })
+  await eventually(() => expect(warehouse.state()).toMatchObject({ phase: 'failed' }))
+  letGo()
+  await warehouse.rebuild()
+  await untilTaken(2 * adultMinor)
+})

@@ -3,19 +3,17 @@ import { join } from 'node:path'
 import { messageIn } from '#shared/languages/coded'
 import { version } from '../../../package.json'
 import { type PagePort, servePages } from '../../application/router/serve'
+import type { App } from '../../application/startup'
 import { forAudience, pageFiles } from '../../application/web/serving/page-files'
 import { type RunRecord, startFailure } from '../../cluster/data-folder'
 import { restartStatus } from '../../platform/installation'
 import { platform } from '../../platform/os'
 import { FlagFailure, type Flags, parseFlags, USAGE } from '../launch/flags'
 import { type Launch, launch } from '../launch/launch'
-import { openAppWindow } from './app-window'
+import type { BrowserHost } from '.'
+import { openAppWindow, type Showing } from './app-window'
 import { startAtOwnAddress } from './own-address'
 import { print, say, sayAddress, sayOnDesktop } from './say'
-import { type App } from '../../application/startup'
-import { type BrowserHost } from '.'
-import { type Showing } from './app-window'
-
 
 /**
  * How long a page can be disconnected before it is considered closed. In a browser that we do not control, it may just be

@@ -30,7 +30,9 @@ import { untilDemoLoaded } from './demo-wait'
 /** How long to wait for a starting application to publish its cluster's endpoints. */
 const startingMs = 60_000
 
-export interface ClusterAccessOptions extends Pick<Invocation, 'flags' | 'io'>, Partial<Pick<Invocation, 'signal'>> {
+export interface ClusterAccessOptions
+  extends Pick<Invocation, 'flags' | 'io'>,
+    Partial<Pick<Invocation, 'signal'>> {
   /** Set for commands that add data, which may create a new data folder. Other commands would only report on an empty venue. */
   makesFolder?: boolean
   /** Use the data folder's own cluster, even if a connection to another cluster is saved. */

@@ -11,7 +11,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { hashPassword, passwordFits } from '../../services/users/passwords'
 import { startApp } from '../../tools/testing/app'
-import { type CliResult, answerOf } from '../../tools/testing/cli'
+import { answerOf, type CliResult } from '../../tools/testing/cli'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 import { withCluster } from './cluster-access'
 

@@ -1,11 +1,9 @@
 import { keyspaceQuery } from '#shared/cluster/keyspace-contract'
-import { exampleNames } from '#shared/imports/examples'
+import { type ExampleName, exampleNames, exampleSql, fieldsOf } from '#shared/imports/examples'
+import { adminText } from '#shared/languages/en/cluster/admin'
 import { queryKeyspace } from '../../services/cluster/query-keyspace'
 import { withCluster } from './cluster-access'
-import { type CliCommand, CommandFailure } from './command'
-import { type ExampleName, exampleSql, fieldsOf } from '#shared/imports/examples'
-import { adminText } from '#shared/languages/en/cluster/admin'
-import { type Invocation } from './command'
+import { type CliCommand, CommandFailure, type Invocation } from './command'
 import { foundHelp, foundOptions, statusOfFound } from './found'
 
 const usageOf = (name: ExampleName) => [name, ...fieldsOf(name).map(field => `[${field}=…]`)].join(' ')

@@ -7,7 +7,7 @@ import { BackupFailure } from '../../cluster/etcd/backup/failure'
 import { LocalClusterFailure } from '../../cluster/etcd/local/failure'
 import { ClusterFailure } from '../../cluster/etcd/model'
 import { cliCommand } from '../../platform/installation'
-import { FlagFailure, type FlagDefinitions, readOptions, type FlagValues } from '../launch/options'
+import { type FlagDefinitions, FlagFailure, type FlagValues, readOptions } from '../launch/options'
 import {
   type CliCommand,
   CommandFailure,

@@ -4,7 +4,7 @@ import { tell } from './dialogs'
 import { isEnding } from './ending'
 import { setMenu } from './menu'
 import { desktopText } from './users-choice'
-import { openWindow, type DesktopWindowOptions } from './window'
+import { type DesktopWindowOptions, openWindow } from './window'
 
 /**
  * Opens the first window, and another whenever the menu, a link or a second launch requests one.
@@ -12,7 +12,10 @@ import { openWindow, type DesktopWindowOptions } from './window'
  * @param giveUp called with the reason when windows can no longer be rendered
  * @returns a function that opens another window
  */
-export function openWindows(options: DesktopWindowOptions, giveUp: (why: string) => void): (url?: string) => void {
+export function openWindows(
+  options: DesktopWindowOptions,
+  giveUp: (why: string) => void,
+): (url?: string) => void {
   const { dataDir, isKiosk } = options
   function open(url = options.url): void {
     if (isEnding()) return

@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { type IppAttributes, askIpp } from './ipp'
+import { askIpp, type IppAttributes } from './ipp'
 import type { JobState, Printers, PrintQueue, QueuedJob, QueueProblem } from './model'
 
 const patienceMs = 30_000

@@ -5,11 +5,11 @@ import { keyspace } from '../../data/keyspace'
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
 import {
   chosen,
-  type TestFoyer,
   firstOf,
-  type TestKiosk,
   refusalOf,
   startFoyer,
+  type TestFoyer,
+  type TestKiosk,
   visitWhen,
 } from '../../tools/testing/foyer'
 import { proofOf, withBusyMailServer } from '../../tools/testing/mailed-codes'
@@ -44,7 +44,8 @@ const addressProof = (email: string) => proofOf(foyer.keys, 'address', email)
 const passwordProof = (email: string) => proofOf(foyer.keys, 'password', email)
 const signIn = (email: string, typed = password) =>
   refusalOf(foyer.guest().window.signIn({ email, password: typed }))
-const numbersOf = async ({ window }: TestKiosk) => (await window.purchases({})).orders.map(({ number }) => number)
+const numbersOf = async ({ window }: TestKiosk) =>
+  (await window.purchases({})).orders.map(({ number }) => number)
 const known = async (email: string) =>
   (await foyer.staff.customers.create({ username: newId(), name: 'Vera Lind', email })).username
 const lettersTo = async (email: string) =>

@@ -3,7 +3,7 @@ import { codeMinutes, codePurpose } from '#shared/accounts/code'
 import { catalogues } from '#shared/languages/all'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
-import { mailKind, type MailTemplate } from '../mail'
+import { type MailTemplate, mailKind } from '../mail'
 
 /** Stores the code's key rather than the code itself, because customers can export their messages. */
 export const codeMail = mailKind('code', z.looseObject({ purpose: codePurpose, hash: z.string() }))

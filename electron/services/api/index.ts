@@ -1,11 +1,11 @@
+import type { ServerState } from '#shared/api/server-contract'
+import { eventPath } from '#shared/audience/links'
+import { publicLink, type ReplicaState } from '../../data/replica'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { SellingService } from '../selling'
 import type { SettingsService } from '../settings'
-import { type ServerState } from '#shared/api/server-contract'
-import { eventPath } from '#shared/audience/links'
-import { publicLink, type ReplicaState } from '../../data/replica'
 import { createApiKeys } from './keys'
 import { keepVenueServer, type OpenSites } from './server'
 
@@ -13,7 +13,9 @@ export type { OpenSites } from './server'
 
 /** It starts last and stops first, because the server's sites use the other services. */
 export const apiCapability = capability({
-  start: (terminal: Terminal & { selling: SellingService; settings: SettingsService; openSites: OpenSites }) => ({
+  start: (
+    terminal: Terminal & { selling: SellingService; settings: SettingsService; openSites: OpenSites },
+  ) => ({
     apiKeys: createApiKeys(terminal),
     venueServer: terminal.running.add(keepVenueServer(terminal)),
   }),

@@ -25,7 +25,12 @@ export function readPosition(after: string, form: RegExp): string[] {
 }
 
 /** The first rows after a position. Only those are kept, to avoid sorting all the venue's orders for each page. */
-function firstAfter(entries: OrderIndexEntry[], placeOf: (entry: OrderIndexEntry) => OrderListPosition, after: OrderListPosition, count: number) {
+function firstAfter(
+  entries: OrderIndexEntry[],
+  placeOf: (entry: OrderIndexEntry) => OrderListPosition,
+  after: OrderListPosition,
+  count: number,
+) {
   const rows: { entry: OrderIndexEntry; place: OrderListPosition }[] = []
   const trim = () => rows.sort((a, b) => compare(a.place, b.place)).splice(count + 1)
   for (const entry of entries) {

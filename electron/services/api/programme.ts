@@ -1,4 +1,4 @@
-import type { ApiOutput, ApiInput } from '#shared/api/http/index'
+import type { ApiInput, ApiOutput } from '#shared/api/http/index'
 import type { ApiListedEvent, OfferedEvent, OfferedType } from '#shared/api/http/programme'
 import { eventPath } from '#shared/audience/links'
 import { localAt } from '#shared/base/local-time'

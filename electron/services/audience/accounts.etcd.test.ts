@@ -3,7 +3,14 @@ import { usualAudienceRules } from '#shared/audience/audience'
 import { newId } from '#shared/base/ids'
 import { contract } from '#shared/contract/index'
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
-import { chosen, type TestFoyer, type TestKiosk, refusalOf, startFoyer, visitWhen } from '../../tools/testing/foyer'
+import {
+  chosen,
+  refusalOf,
+  startFoyer,
+  type TestFoyer,
+  type TestKiosk,
+  visitWhen,
+} from '../../tools/testing/foyer'
 import { admin } from '../../tools/testing/printing-till'
 import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'

@@ -4,7 +4,8 @@ import { reservedUntilMs } from '#shared/audience/reserved-until'
 import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import type { Order } from '#shared/orders/order'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
 import type { Basket, PlaceSelection } from '#shared/selling/contract'
 import { audienceRulesOf, venueOf } from '../../data/replica'
 import { isUnanswered } from '../../terminal/refusing'
@@ -14,8 +15,6 @@ import { createLimits } from './limits'
 import type { KioskDependencies } from './parts'
 import { keepReservations } from './reservations'
 import { sellerOf } from './seller'
-import { type TicketLine } from '#shared/orders/order'
-import { isSamePlace } from '#shared/orders/order-rules'
 import type { Visit } from './visit'
 
 const fulfils = (line: TicketLine, want: PlaceSelection) =>
@@ -25,7 +24,10 @@ const fulfils = (line: TicketLine, want: PlaceSelection) =>
   (want.pick === 'any' || (want.pick === 'slot' && isSamePlace(line, want)))
 
 /** The tickets in a basket beyond those wanted. Undefined if the basket is missing a wanted ticket. */
-function surplusOf(lines: readonly TicketLine[], wanted: readonly PlaceSelection[]): TicketLine[] | undefined {
+function surplusOf(
+  lines: readonly TicketLine[],
+  wanted: readonly PlaceSelection[],
+): TicketLine[] | undefined {
   let rest = [...lines]
   for (const want of wanted) {
     const count = want.pick === 'slot' ? 1 : want.count
@@ -39,7 +41,11 @@ function surplusOf(lines: readonly TicketLine[], wanted: readonly PlaceSelection
 export type KioskBaskets = Awaited<ReturnType<typeof openBaskets>>
 
 /** Kiosk customers' baskets. The core generates their ids, so a customer can only refer to their own basket. */
-export async function openBaskets(parts: KioskDependencies, terminal: Unattended, visits: ReadonlySet<Visit>) {
+export async function openBaskets(
+  parts: KioskDependencies,
+  terminal: Unattended,
+  visits: ReadonlySet<Visit>,
+) {
   const { replica, clock, signal } = parts
   const { selling } = terminal
   const reservations = await keepReservations(parts, terminal)

@@ -63,7 +63,11 @@ export async function orderByCode(parts: KioskDependencies, readings: readonly s
 }
 
 /** @throws Refusal `NOT_FOUND`, `LOCKED_AFTER_RESTORE` */
-export async function orderByCard(parts: KioskDependencies, number: string, lastFour: string): Promise<Order> {
+export async function orderByCard(
+  parts: KioskDependencies,
+  number: string,
+  lastFour: string,
+): Promise<Order> {
   const order = await withNumber(parts, number)
   if (order?.payments.some(payment => payment.status === 'captured' && payment.cardLastFour === lastFour))
     return unlessLocked(parts, order)

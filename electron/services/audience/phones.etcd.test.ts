@@ -6,7 +6,14 @@ import { newId } from '#shared/base/ids'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import { unpackPlan } from '#shared/halls/packed'
 import { keyspace } from '../../data/keyspace'
-import { chosen, type TestFoyer, firstOf, type TestKiosk, refusalOf, startFoyer } from '../../tools/testing/foyer'
+import {
+  chosen,
+  firstOf,
+  refusalOf,
+  startFoyer,
+  type TestFoyer,
+  type TestKiosk,
+} from '../../tools/testing/foyer'
 import { publishPlanAt } from '../../tools/testing/halls'
 import { asProposed } from '../../tools/testing/moving'
 import { cash, newSale, seats, standing } from '../../tools/testing/terminal'
@@ -39,7 +46,8 @@ it('lets a basket grow while places are available, gives the last place to one o
   const [one, other] = [await phone('10.0.0.1'), await phone('10.0.0.2')]
   for (let count = 1; count <= 5; count++) await chosen(one, standing(count))
   await chosen(other, standing(1))
-  const oneMore = (guest: TestKiosk, has: number) => refusalOf(chosen(guest, [...standing(has), ...standing(1)]))
+  const oneMore = (guest: TestKiosk, has: number) =>
+    refusalOf(chosen(guest, [...standing(has), ...standing(1)]))
   expect(await Promise.all([oneMore(one, 5), oneMore(other, 1)])).toEqual(
     expect.arrayContaining(['answered', expect.objectContaining({ code: 'SOLD_OUT', left: 0 })]),
   )

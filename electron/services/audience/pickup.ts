@@ -60,7 +60,11 @@ export async function settle(
  * @param operationId the step that was meant to pay a reservation. Steps from earlier runs are settled at start-up.
  * @throws ClusterFailure
  */
-export async function clearUp(parts: KioskDependencies, orderId: string, operationId?: string): Promise<void> {
+export async function clearUp(
+  parts: KioskDependencies,
+  orderId: string,
+  operationId?: string,
+): Promise<void> {
   const terminal = await parts.unattended()
   // After these two calls, a delayed message can no longer start the payment or create the order.
   if (operationId) await terminal.selling.settleStep({ orderId, operationId })

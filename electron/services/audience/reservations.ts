@@ -30,7 +30,10 @@ const readAtOnce = 32
  * Finds the kiosk's reservations and releases each when it expires. Counter reservations stay until their places are
  * needed, but kiosk ones would pile up and make the venue look full.
  */
-export async function keepReservations(parts: KioskDependencies, terminal: Unattended): Promise<Reservations> {
+export async function keepReservations(
+  parts: KioskDependencies,
+  terminal: Unattended,
+): Promise<Reservations> {
   const { connection, replica, clock, log, signal } = parts
   const kept = new Map<string, KioskReservation>()
 

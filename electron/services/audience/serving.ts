@@ -48,7 +48,11 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
     }
   }
 
-  async function withPickup(visit: Visit, sale: KioskSaleRef, begin: () => Promise<Order>): Promise<KioskSaleResult> {
+  async function withPickup(
+    visit: Visit,
+    sale: KioskSaleRef,
+    begin: () => Promise<Order>,
+  ): Promise<KioskSaleResult> {
     const { orderId } = sale
     const isOwn = await beginPickup(terminal, orderId).catch((error: unknown) => giveUp(sale, error))
     if (!isOwn) throw new Refusal('WINDOW_CANNOT', { why: 'busy' })

@@ -19,7 +19,12 @@ export type { Backups } from './service'
 
 export const backupsCapability = capability({
   start(
-    terminal: Terminal & { computer: Computer; settings: SettingsService; recovery: Recovery; welcome(): Welcome },
+    terminal: Terminal & {
+      computer: Computer
+      settings: SettingsService
+      recovery: Recovery
+      welcome(): Welcome
+    },
   ) {
     const { dataDir, home, isInFoyer, health, startAgain } = terminal.computer
     const backups = createBackups({

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import { keyspace } from '../../data/keyspace'
-import { missingSalesIn, type Replica, type ObservableState, toldState } from '../../data/replica'
+import { missingSalesIn, type ObservableState, type Replica, toldState } from '../../data/replica'
 
 /** Shows cashiers the lost sales, and the tills whose sales may also be missing. */
 export function tellMissing(replica: Replica): ObservableState<MissingSales> & { close(): void } {

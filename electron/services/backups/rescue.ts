@@ -17,7 +17,14 @@ import type { Log } from '../../platform/logging/log'
 import { rm } from '../../platform/os/file-system'
 import { restoredStep } from './restored-step'
 import { restoreAt } from './restoring/at-node-agent'
-import { backupsAt, type ChosenBackup, checkingOnce, findBackup, type BackupFolderListing, orRefused } from './restoring/files'
+import {
+  type BackupFolderListing,
+  backupsAt,
+  type ChosenBackup,
+  checkingOnce,
+  findBackup,
+  orRefused,
+} from './restoring/files'
 import { previewOf } from './restoring/preview'
 import { decryptInto } from './stick/encrypted-file'
 
@@ -113,7 +120,10 @@ export function createRescue(options: RescueOptions): Rescue {
   }
 
   /** Prepares the data that replaces the nodes at the terminal's next start. */
-  const prepare = async ({ path, name, takenAt, revision }: RescueSource, restoreId?: string): Promise<void> => {
+  const prepare = async (
+    { path, name, takenAt, revision }: RescueSource,
+    restoreId?: string,
+  ): Promise<void> => {
     const owed = (aside?: string) =>
       restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision })
     const nodeAgent = options.nodeAgent?.()

@@ -19,7 +19,10 @@ type BackupDayResolver = (at: number) => number
  * The backups to delete.
  * @param taken when each backup was taken, and whether it passed verification
  */
-export function outdated<T extends { at: number; isGood: boolean }>(taken: readonly T[], dayOf: BackupDayResolver): T[] {
+export function outdated<T extends { at: number; isGood: boolean }>(
+  taken: readonly T[],
+  dayOf: BackupDayResolver,
+): T[] {
   const newestFirst = [...taken].sort((a, b) => b.at - a.at)
   const stays = new Set([...newestFirst.slice(0, kept.last), newestFirst.find(({ isGood }) => isGood)])
   const oneOfEach = (most: number, periodOf: BackupDayResolver) => {

@@ -352,19 +352,22 @@ describe.runIf(mayMount)('an unplugged drive (needs root to mount one)', () => {
     expect(await restorer.backups(home)).toEqual({ folder: home, backups: [] })
   })
 
-  it.for(['.', 'not made yet'])('is refused as an off-site drive if it holds the backup folder: %s', async name => {
-    using drive = makeUsbDrive()
-    drive.plugIn()
-    await start(undefined, undefined, patient)
-    const backupFolder = join(drive.path, name)
-    await backups.keepIn(backupFolder)
-    const before = readdirSync(drive.path)
-    await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
-      data: { detail: coded.backup.holdsBackupFolder(backupFolder) },
-    })
-    expect(readdirSync(drive.path)).toEqual(before)
-    expect(backups.state().stick).toBeUndefined()
-  })
+  it.for(['.', 'not made yet'])(
+    'is refused as an off-site drive if it holds the backup folder: %s',
+    async name => {
+      using drive = makeUsbDrive()
+      drive.plugIn()
+      await start(undefined, undefined, patient)
+      const backupFolder = join(drive.path, name)
+      await backups.keepIn(backupFolder)
+      const before = readdirSync(drive.path)
+      await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
+        data: { detail: coded.backup.holdsBackupFolder(backupFolder) },
+      })
+      expect(readdirSync(drive.path)).toEqual(before)
+      expect(backups.state().stick).toBeUndefined()
+    },
+  )
 
   it('is distinguished from the internal disk, and refused as an off-site drive if it holds earlier unencrypted backups', async () => {
     using drive = makeUsbDrive()

@@ -13,12 +13,19 @@ import { BackupFailure } from '../../cluster/etcd/backup/failure'
 import { revisionsToSkip } from '../../cluster/etcd/backup/revisions-to-skip'
 import { removeLeftCopies } from '../../cluster/etcd/backup/throw-away'
 import type { HealthWatch } from '../../cluster/etcd/health'
-import { conflictsIn, lostSalesIn, restoreEpochIn, settingOf, type ObservableState, toldState } from '../../data/replica'
+import {
+  conflictsIn,
+  lostSalesIn,
+  type ObservableState,
+  restoreEpochIn,
+  settingOf,
+  toldState,
+} from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { readTypedPath } from '../../platform/os/typed-path'
 import { takeTurn } from '../../terminal/cluster-turn'
 import type { PersistedValue } from '../../terminal/kept'
-import { type ActsOptions, createActs, type ToRestore, type BackupRunOptions } from './acts'
+import { type ActsOptions, type BackupRunOptions, createActs, type ToRestore } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
@@ -38,7 +45,10 @@ import { decryptInto } from './stick/encrypted-file'
 import { writeToStick } from './stick/write'
 
 /** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
-export interface Backups extends ObservableState<BackupsState>, LostSales, Service<'backups', 'commands' | 'toStick'> {
+export interface Backups
+  extends ObservableState<BackupsState>,
+    LostSales,
+    Service<'backups', 'commands' | 'toStick'> {
   /** The lost sales, shown to every cashier. */
   readonly missing: ObservableState<MissingSales>
   /** Takes the backups that are due. */
@@ -212,7 +222,11 @@ export function createBackups(
   })
 
   /** Runs tasks one at a time, and remembers why the last one failed. */
-  const inTurn = (kind: BackupTask['kind'], by: string, work: (way: BackupRunOptions) => Promise<void>): Promise<void> =>
+  const inTurn = (
+    kind: BackupTask['kind'],
+    by: string,
+    work: (way: BackupRunOptions) => Promise<void>,
+  ): Promise<void> =>
     queue.execute(async () => {
       const onStep = (step: BackupTask['step'], share?: number) => {
         const percent = share === undefined ? undefined : Math.floor(share * 100) / 100

@@ -107,20 +107,28 @@ describe('rebooking for another date', () => {
     expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
   })
 
-  it.each([0, 1])('gives the wheelchair place at seat %i to the customer who had one', async wheelchairSlot => {
-    const wheelchairAt = (at: number, beside: number) => (seat: Seat) =>
-      seat.slot === at
-        ? { kind: 'wheelchair' as const }
-        : seat.slot === beside
-          ? { kind: 'companion' as const, companionOf: at }
-          : {}
-    await openHall(venue.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(wheelchairSlot, 1 - wheelchairSlot) })
-    await till.caughtUp()
-    const order = await sold('cash', [0, 1])
-    await otherDate({ change: wheelchairAt(11, 10) })
-    const { lines } = await till.cancelling.rebook(cashier, (await cancelled())(order))
-    expect(lines.map(line => line.seatKind)).toEqual(order.lines.map(line => line.seatKind))
-  })
+  it.each([0, 1])(
+    'gives the wheelchair place at seat %i to the customer who had one',
+    async wheelchairSlot => {
+      const wheelchairAt = (at: number, beside: number) => (seat: Seat) =>
+        seat.slot === at
+          ? { kind: 'wheelchair' as const }
+          : seat.slot === beside
+            ? { kind: 'companion' as const, companionOf: at }
+            : {}
+      await openHall(venue.keys, {
+        eventId,
+        rows: 2,
+        blocks: [6],
+        change: wheelchairAt(wheelchairSlot, 1 - wheelchairSlot),
+      })
+      await till.caughtUp()
+      const order = await sold('cash', [0, 1])
+      await otherDate({ change: wheelchairAt(11, 10) })
+      const { lines } = await till.cancelling.rebook(cashier, (await cancelled())(order))
+      expect(lines.map(line => line.seatKind)).toEqual(order.lines.map(line => line.seatKind))
+    },
+  )
 
   it('is offered on the order and in the email only if the production has another date', async () => {
     const order = await sold('cash', [0])

@@ -1,9 +1,9 @@
 import { keyNameOf } from '#shared/api/api-keys'
 import {
+  type CancellationLoss,
   calledOffMinor,
   forOldDate,
   isDoubleSaleAt,
-  type CancellationLoss,
   lossesAt,
   unplaced,
 } from '#shared/cancelling/called-off'
@@ -21,7 +21,14 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import { keyspace } from '../../data/keyspace'
 import { settingOf } from '../../data/replica'
 import { shopToPay } from '../../terminal/shops'
-import { allOrders, asFirstPaid, manualTicketOrderIds, orderIdsOf, type EventParty, readOrders } from '../orders'
+import {
+  allOrders,
+  asFirstPaid,
+  type EventParty,
+  manualTicketOrderIds,
+  orderIdsOf,
+  readOrders,
+} from '../orders'
 import { waitingListAt } from '../selling'
 import { rungAt } from './calls'
 import { isToldInTime, nightMs } from './notice'
@@ -65,7 +72,9 @@ export function createConcerned(
     // A manual ticket may be entered after the search.
     const manualTickets = await manualTicketOrderIds(connection, eventId)
     const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier, ...manualTickets]))
-    const rebookedIn = parties.flatMap(({ order }) => order.rebooked?.map(rebooking => rebooking.orderId) ?? [])
+    const rebookedIn = parties.flatMap(
+      ({ order }) => order.rebooked?.map(rebooking => rebooking.orderId) ?? [],
+    )
     const ended = (await readOrders(connection, rebookedIn)).filter(
       ({ order }) => keptLines(order).length === 0,
     )
@@ -131,7 +140,10 @@ function withMail(
   return { ...row, mail: isToldInTime(event, atMs, nowMs) ? 'in-time' : 'late' }
 }
 
-async function waitingAt({ replica, customers }: CancellationDependencies, eventId: string): Promise<Concerned['waiting']> {
+async function waitingAt(
+  { replica, customers }: CancellationDependencies,
+  eventId: string,
+): Promise<Concerned['waiting']> {
   const entries = waitingListAt(replica.state, eventId).filter(entry => !entry.orderId)
   const people = await customers.named(entries.map(entry => entry.username))
   return entries.map(({ username, count, phone, turn }) => {
@@ -226,7 +238,8 @@ const wasPaidAtWindow = (refund: Refund): boolean =>
 /** Whether the customer returned the tickets, asked for a gift card, or collected the refund. */
 const hasChosen = (loss: CancellationLoss | undefined): boolean =>
   loss?.refunds.some(
-    refund => (refund.dueBy && refund.method === 'gift') || refund.postponedEventId || wasPaidAtWindow(refund),
+    refund =>
+      (refund.dueBy && refund.method === 'gift') || refund.postponedEventId || wasPaidAtWindow(refund),
   ) ?? false
 
 /** A customer who kept some tickets must be notified again after a second postponement or a cancellation. */
@@ -246,7 +259,9 @@ function paymentBy(order: Order, method: PaymentMethod) {
   const made = payments.filter(payment => payment.method === method && payment.status === 'captured')
   return {
     paidAt: made[0]?.at,
-    reference: [...made.map(refund => referenceOf(order, refund)), invoice?.number].filter(Boolean).join(' / '),
+    reference: [...made.map(refund => referenceOf(order, refund)), invoice?.number]
+      .filter(Boolean)
+      .join(' / '),
     cardLastFour: made.flatMap(refund => refund.cardLastFour ?? []).join(' / '),
   }
 }

@@ -13,7 +13,10 @@ export const cancellingCapability = capability({
   alsoIn: ['training'],
   start: (
     terminal: Terminal &
-      Pick<CancellationDependencies, 'customers' | 'orders' | 'selling'> & { settings: SettingsService; events: EventService },
+      Pick<CancellationDependencies, 'customers' | 'orders' | 'selling'> & {
+        settings: SettingsService
+        events: EventService
+      },
   ) => {
     terminal.events.onNewStart((by, event, from) =>
       shiftDeadlines(terminal, { name: by.username, ...by, approvedBy: undefined }, event, from),

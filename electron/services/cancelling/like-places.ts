@@ -75,7 +75,9 @@ export function likePlaces(
     const accessible = own.filter(line => kindOf(line) === 'wheelchair').length
     areFree &&= own.every(isFree)
     same.push(
-      ...own.map(({ areaId, slot, priceType }): PlaceSelection => ({ pick: 'slot', ...of, areaId, slot, priceType })),
+      ...own.map(
+        ({ areaId, slot, priceType }): PlaceSelection => ({ pick: 'slot', ...of, areaId, slot, priceType }),
+      ),
     )
     other.push({
       pick: 'best',

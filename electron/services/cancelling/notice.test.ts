@@ -9,6 +9,9 @@ it.each([
   ['20T17:30', '20T18:00', false],
   ['20T17:30', '22T18:00', true],
   ['27T18:30', '27T18:30', false],
-])('after a move from the 20th to the 27th, whether an email of %s is in time at %s: %s', (sent, now, isInTime) => {
-  expect(isToldInTime(postponed, Date.parse(at(sent)), Date.parse(at(now)))).toBe(isInTime)
-})
+])(
+  'after a move from the 20th to the 27th, whether an email of %s is in time at %s: %s',
+  (sent, now, isInTime) => {
+    expect(isToldInTime(postponed, Date.parse(at(sent)), Date.parse(at(now)))).toBe(isInTime)
+  },
+)

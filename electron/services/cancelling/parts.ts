@@ -6,7 +6,11 @@ import type { Customers } from '../customers'
 import type { Orders } from '../orders'
 import type { SellingService } from '../selling'
 
-export type CancellationDependencies = TerminalParts & { customers: Customers; orders: Orders; selling: SellingService }
+export type CancellationDependencies = TerminalParts & {
+  customers: Customers
+  orders: Orders
+  selling: SellingService
+}
 
 /** Reads the current event from the cluster. @throws Refusal `NOT_FOUND` */
 export const readEvent = async ({ connection }: CancellationDependencies, eventId: string): Promise<Event> =>

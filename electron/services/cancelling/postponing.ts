@@ -15,7 +15,10 @@ import { type CancellationDependencies, readEvent } from './parts'
 /** A reservation or hold that expires within this time before the start is assumed to be tied to the day of the performance. */
 const onTheNightMs = 86_400_000
 
-export async function checkDate(parts: CancellationDependencies, { eventId, start }: Input<'cancelling', 'checkDate'>) {
+export async function checkDate(
+  parts: CancellationDependencies,
+  { eventId, start }: Input<'cancelling', 'checkDate'>,
+) {
   const { state } = parts.replica
   const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   const event = await readEvent(parts, eventId)
@@ -56,7 +59,12 @@ export async function postpone(
  * Moves reservation and hold deadlines that were tied to the old start `from`, keeping the same offset from the new
  * start. Idempotent.
  */
-export async function shiftDeadlines(parts: CancellationDependencies, by: Approved, event: Event, from: string): Promise<void> {
+export async function shiftDeadlines(
+  parts: CancellationDependencies,
+  by: Approved,
+  event: Event,
+  from: string,
+): Promise<void> {
   const { orders, selling, replica, log } = parts
   const { time } = movingWith(from, event.start, venueOf(replica.state)?.timeZone)
   const isOnTheNight = (until: string) => Date.parse(until) >= Date.parse(from) - onTheNightMs

@@ -119,13 +119,21 @@ export async function rebook(
 }
 
 /** The order from an earlier attempt. If there is none, a tombstone ensures that the attempt can never commit. */
-async function madeOrGivenUp({ connection, selling }: CancellationDependencies, orderId: string): Promise<Order | undefined> {
+async function madeOrGivenUp(
+  { connection, selling }: CancellationDependencies,
+  orderId: string,
+): Promise<Order | undefined> {
   const [made] = await readOrders(connection, [orderId])
   return (made ?? (await selling.settle(orderId)))?.order
 }
 
 /** The new tickets that cost more than the old ones, grouped by the price originally paid. */
-function dearerThanPaid(inventory: EventInventory, held: readonly TicketLine[], order: Order, loss: CancellationLoss) {
+function dearerThanPaid(
+  inventory: EventInventory,
+  held: readonly TicketLine[],
+  order: Order,
+  loss: CancellationLoss,
+) {
   const left = [...loss.lines]
   const byPaid = new Map<number, TicketLine[]>()
   for (const line of held) {

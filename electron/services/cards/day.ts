@@ -12,10 +12,14 @@ export const openDayMinor = (entries: readonly CardJournalEntry[]): number =>
   openDay(entries).reduce((sum, { task }) => sum + (task.does === 'charge' ? 1 : -1) * task.amountMinor, 0)
 
 /** The time of the terminal's last charge or refund since its last end of day, if any. */
-export const lastMovedAt = (entries: readonly CardJournalEntry[]): number | undefined => openDay(entries).at(-1)?.at
+export const lastMovedAt = (entries: readonly CardJournalEntry[]): number | undefined =>
+  openDay(entries).at(-1)?.at
 
 /** The reference of a charge that can be reversed: one for the same order and amount since the last end of day. */
-export function reversible(entries: readonly CardJournalEntry[], { order, task: back }: CardJournalEntry): string | undefined {
+export function reversible(
+  entries: readonly CardJournalEntry[],
+  { order, task: back }: CardJournalEntry,
+): string | undefined {
   const day = openDay(entries).filter(entry => entry.order?.orderId === order?.orderId)
   return day
     .flatMap(({ task, outcome }) =>

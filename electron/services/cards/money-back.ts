@@ -45,10 +45,15 @@ export const paysBack = ({ steps = [] }: Order, operationId: string): boolean =>
 const recentMs = 5 * 60_000
 
 /** The outstanding card refunds, and the one just completed. */
-export function moneyBackIn(entries: readonly CardJournalEntry[], nowMs: number): Pick<CardDesk, 'owed' | 'given'> {
+export function moneyBackIn(
+  entries: readonly CardJournalEntry[],
+  nowMs: number,
+): Pick<CardDesk, 'owed' | 'given'> {
   const last = entries.at(-1)
   const isGiven = last?.task.does === 'give-back' && isDone(last) && last.at > nowMs - recentMs
-  const owed = entries.filter(isOwed).map(entry => ({ ...owedOf(entry), cardLastFour: cardOf(entries, entry) }))
+  const owed = entries
+    .filter(isOwed)
+    .map(entry => ({ ...owedOf(entry), cardLastFour: cardOf(entries, entry) }))
   return { owed, ...(isGiven && { given: owedOf(last) }) }
 }
 

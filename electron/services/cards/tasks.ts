@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CardOutcome, CardStatus } from '#shared/cards/card-terminal'
 import type { CardDesk } from '#shared/cards/contract'
-import type { Driver, CardListener } from './driver'
+import type { CardListener, Driver } from './driver'
 import type { CardJournal, CardJournalEntry } from './journal'
 
 export interface TasksOptions {

@@ -93,7 +93,9 @@ describe('cluster tasks', () => {
     expect((await open.connection.care.members()).map(({ name }) => name)).toEqual(['node-2'])
   })
 
-  it('reports a resize only as the names of the nodes that joined and left', { timeout: 90_000 }, async () => {
+  it('reports a resize only as the names of the nodes that joined and left', {
+    timeout: 90_000,
+  }, async () => {
     await using cluster = await startCluster({ nodes: 3 })
     using open = openPanel(cluster)
     await untilKnown(open, 3)

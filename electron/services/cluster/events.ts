@@ -1,4 +1,4 @@
-import type { ClusterNode, ClusterFinding } from '#shared/cluster/contract'
+import type { ClusterFinding, ClusterNode } from '#shared/cluster/contract'
 import type { Quorum } from '../../cluster/etcd/health'
 import type { Happened } from './diary'
 

@@ -1,3 +1,4 @@
+import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { keptIn } from '../../cluster/data-folder'
 import { settingOf } from '../../data/replica'
 import { capability, type Terminal } from '../../terminal/capability'
@@ -5,13 +6,12 @@ import type { Computer } from '../../terminal/computer'
 import { recordWhatWaits } from '../../terminal/record-later'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
+import type { Uses } from '../../terminal/uses'
 import type { Backups, Recovery } from '../backups'
 import { dataErrorsIn } from './data-errors'
 import { createIntegrityCheck } from './integrity-check'
-import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
-import { type Uses } from '../../terminal/uses'
 import { queryKeyspace } from './query-keyspace'
-import { type ReadinessDependencies, checkReadiness } from './readiness/all-checks'
+import { checkReadiness, type ReadinessDependencies } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
 import { resumeWithRoom } from './room'
 import { createClusterPanel } from './service'
@@ -20,7 +20,9 @@ import { keepShelf } from './shelving'
 export { longestPause } from './longest-pause'
 
 export const clusterCapability = capability({
-  start(terminal: Terminal & ReadinessDependencies & { computer: Computer; backups: Backups; recovery: Recovery }) {
+  start(
+    terminal: Terminal & ReadinessDependencies & { computer: Computer; backups: Backups; recovery: Recovery },
+  ) {
     const { connection, replica, ownDir, running, backups, log } = terminal
     const { dataDir, home, health, status } = terminal.computer
     const kept = keptIn(ownDir)

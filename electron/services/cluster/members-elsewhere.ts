@@ -3,7 +3,7 @@ import { compareVersions } from '../../cluster/etcd/local/obtain/versions'
 import { admitMember, dismissMember, removeLearners } from '../../cluster/etcd/members'
 import { expectOthers, nodeNamed } from './seen-nodes'
 import { startCommand } from './start-command'
-import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
+import type { ClusterTaskRunner, TaskOf, WorkOptions } from './work'
 
 /** Long enough for someone to walk to that computer. */
 const startedWithinMs = 30 * 60_000

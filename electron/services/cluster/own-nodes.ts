@@ -4,7 +4,7 @@ import type { HealthWatch } from '../../cluster/etcd/health'
 import { dismissNode, joinNode, type LocalCluster, resizeCluster } from '../../cluster/etcd/local'
 import { longestPause } from './longest-pause'
 import { answers, expectOthers, nodeNamed, untilAnswers } from './seen-nodes'
-import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
+import type { ClusterTaskRunner, TaskOf, WorkOptions } from './work'
 
 /** How often a drill checks whether the stopped node is needed. */
 const lookEveryMs = 100

@@ -8,7 +8,8 @@ import { indexingMs } from '../../cluster/etcd/local/database-size'
 const answersWithinMs = 30_000
 
 export const answers = ({ status }: MonitoredNode): boolean => status?.answers === true
-export const leads = ({ status }: MonitoredNode): boolean => status?.answers === true && status.leader === true
+export const leads = ({ status }: MonitoredNode): boolean =>
+  status?.answers === true && status.leader === true
 
 /** @throws Refusal `NOT_FOUND` */
 export function nodeNamed(health: HealthWatch, name: string): MonitoredNode {

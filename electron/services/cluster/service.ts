@@ -12,7 +12,7 @@ import { Diary, type DiaryOptions, type Happened } from './diary'
 import { Changes, type ClusterSnapshot } from './events'
 import { History } from './history'
 import { type SpaceOptions, watchSpace } from './space'
-import { createTasks, type TaskOptions, type ClusterTasks } from './tasks'
+import { type ClusterTasks, createTasks, type TaskOptions } from './tasks'
 
 /** The admin's view of the cluster: the health of its nodes, and the effect on sales. */
 export interface ClusterPanel extends ObservableState<ClusterHealth>, Service<'cluster', 'history'> {

@@ -2,7 +2,13 @@ import { isDeepStrictEqual } from 'node:util'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { formatVersions, keyspace, prefixEnd } from '../../data/keyspace'
-import { type EventInventory, type ReplicaState, type ArchiveBoundary, settingOf, shelvedBy } from '../../data/replica'
+import {
+  type ArchiveBoundary,
+  type EventInventory,
+  type ReplicaState,
+  settingOf,
+  shelvedBy,
+} from '../../data/replica'
 import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
 import { slowestClockMs } from '../../terminal/venue-clock'
@@ -47,7 +53,11 @@ function shelfFor(state: ReplicaState, nowMs: number) {
   return { ...shelf, except: except.sort() }
 }
 
-function shelvedEvents({ inventories }: ReplicaState, shelf: ArchiveBoundary | undefined, nowMs: number): string[] {
+function shelvedEvents(
+  { inventories }: ReplicaState,
+  shelf: ArchiveBoundary | undefined,
+  nowMs: number,
+): string[] {
   const isShelved = shelvedBy(shelf, nowMs)
   return [...inventories].flatMap(([eventId, { event }]) => (isShelved(event?.value) ? eventId : []))
 }

@@ -1,4 +1,5 @@
 import type { ClusterTask, TaskState } from '#shared/cluster/contract'
+import { Refusal } from '#shared/contract/refusals'
 import { coded, englishOf, MessageError } from '#shared/languages/coded'
 import type { SessionUser } from '#shared/users/session-contract'
 import { hasStrays, replaceLeftOut } from '../../cluster/etcd/local'
@@ -6,13 +7,11 @@ import { keyspace } from '../../data/keyspace'
 import { type Clock, instantOf } from '../../platform/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type RecordsLater, recordLater } from '../../terminal/record-later'
-import { problemSentence } from './problem-sentence'
-import type { ClusterTaskRunner, WorkOptions } from './work'
-import { Refusal } from '#shared/contract/refusals'
 import { addMember, removeMember } from './members-elsewhere'
 import { withOwnNodes } from './own-nodes'
+import { problemSentence } from './problem-sentence'
 import { isUpkeep, upkeep } from './upkeep'
-
+import type { ClusterTaskRunner, WorkOptions } from './work'
 
 export interface TaskOptions extends WorkOptions, RecordsLater {
   terminalId: string

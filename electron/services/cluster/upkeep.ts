@@ -10,7 +10,7 @@ import { nodesInTurn } from './in-turn'
 import { enlargeQuota, NotRaised } from './larger-quota'
 import { hasRoom, saysFull, spaceNow } from './room'
 import { nodeNamed, untilAnswers } from './seen-nodes'
-import type { TaskOf, ClusterTaskRunner, WorkOptions } from './work'
+import type { ClusterTaskRunner, TaskOf, WorkOptions } from './work'
 
 /** A node that is still deleting reports a smaller size within this time. */
 const deletesWithinMs = 500

@@ -8,14 +8,21 @@ import { buyerOf, personOf, recordOf } from './records'
 export const addressKey = (email: string) => keyspace.email.key(email.toLowerCase())
 
 /** The username of the record that has this email address. */
-export async function ownerOf({ connection, directory }: CustomerDependencies, email: string): Promise<string | undefined> {
+export async function ownerOf(
+  { connection, directory }: CustomerDependencies,
+  email: string,
+): Promise<string | undefined> {
   const kv = await connection.get(addressKey(email))
   // Generated customers have no `email:` key.
   return kv ? keyspace.email.read(kv).username : (await directory()).withEmail(email)
 }
 
 /** @throws Refusal `EMAIL_TAKEN` if a record other than that of `username` has the address */
-export async function requireFree(parts: CustomerDependencies, email: string | undefined, username: string): Promise<void> {
+export async function requireFree(
+  parts: CustomerDependencies,
+  email: string | undefined,
+  username: string,
+): Promise<void> {
   const owner = email ? await ownerOf(parts, email) : undefined
   if (!email || owner === undefined || owner === username) return
   const person = await personOf(parts.connection, owner)

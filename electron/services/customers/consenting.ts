@@ -6,7 +6,11 @@ import { answerAmong, withEmail } from './merged-details'
 import type { CustomerDependencies } from './options'
 
 /** Reads from the cluster, because a local copy may miss a very recent opt-out or erasure. */
-export async function consenting({ connection, auditLog }: CustomerDependencies, by: Actor, purpose: ConsentPurpose) {
+export async function consenting(
+  { connection, auditLog }: CustomerDependencies,
+  by: Actor,
+  purpose: ConsentPurpose,
+) {
   const subject = keyspace.user.prefix()
   await auditLog.administer({
     compare: [],

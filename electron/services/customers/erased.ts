@@ -8,7 +8,7 @@ import type { PersistedValue } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
 import { addressesFreed, erasedRecord, momentOf } from './erasure'
-import { type RetentionCheck, makeNameless, nameless } from './nameless'
+import { makeNameless, nameless, type RetentionCheck } from './nameless'
 import { personalKeys, removal } from './personal-keys'
 import { changed, recordOf, recordsOf, withDoubles, without } from './records'
 

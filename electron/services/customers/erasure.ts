@@ -18,7 +18,14 @@ import { withDatesNow } from './history'
 import { forgetAsHost } from './hosts'
 import { isSameName, isSamePhone } from './likeness'
 import { forgetInLostSales } from './lost-names'
-import { erasedMark, futureTickets, isOpen, type RetentionCheck, makeNameless, withTypedNames } from './nameless'
+import {
+  erasedMark,
+  futureTickets,
+  isOpen,
+  makeNameless,
+  type RetentionCheck,
+  withTypedNames,
+} from './nameless'
 import type { CustomerDependencies } from './options'
 import { noPersonalKeys, removal } from './personal-keys'
 import {
@@ -35,7 +42,10 @@ import {
 /** A customer's rights to see their data, and to have them deleted. */
 export type Rights = Service<'customerRecords', 'exportOf' | 'erasureOf' | 'erase'>
 
-export async function momentOf({ connection, clock }: Pick<CustomerDependencies, 'connection' | 'clock'>): Promise<RetentionCheck> {
+export async function momentOf({
+  connection,
+  clock,
+}: Pick<CustomerDependencies, 'connection' | 'clock'>): Promise<RetentionCheck> {
   const { retention } = keyspace.config
   const kv = await connection.get(retention.key())
   return { at: instantOf(clock), retention: kv ? retention.read(kv) : usualRetention }

@@ -2,7 +2,7 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import type { Connection } from '../../cluster/etcd/model'
 import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type StoredLostSale } from '../../data/keyspace'
-import { type RetentionCheck, nameless } from './nameless'
+import { nameless, type RetentionCheck } from './nameless'
 
 /** The lost-sale records, of which there are few. Each contains a copy of its order. */
 export async function lostSales(connection: Connection) {

@@ -13,7 +13,7 @@ import { eraseAsRead, momentOf } from './erasure'
 import { withDatesNow } from './history'
 import { hostForgetter } from './hosts'
 import { forgetInLostSales } from './lost-names'
-import { erasedMark, isOpen, type RetentionCheck, makeNameless, withTypedNames } from './nameless'
+import { erasedMark, isOpen, makeNameless, type RetentionCheck, withTypedNames } from './nameless'
 import type { CustomerDependencies } from './options'
 import { asRead, changed, type PersonRecord, recordOf } from './records'
 
@@ -126,7 +126,12 @@ export function createRetention(parts: CustomerDependencies): Retaining {
     return buyers
   }
 
-  async function eraseAway(by: Actor, moment: RetentionCheck, since: number, signal: AbortSignal | undefined) {
+  async function eraseAway(
+    by: Actor,
+    moment: RetentionCheck,
+    since: number,
+    signal: AbortSignal | undefined,
+  ) {
     const forgetAsHost = hostForgetter(connection)
     const recent = await buyersSince(since)
     for await (const username of customersBefore(since)) {

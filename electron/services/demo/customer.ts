@@ -47,7 +47,12 @@ export function nextCustomer(
 }
 
 /** Up to `most` places of each ticket type on sale, at its first price that is neither free nor a group price. */
-function entriesFor(inventory: EventInventory, most: number, nowMs: number, timeZone?: string): DemoCustomer[] {
+function entriesFor(
+  inventory: EventInventory,
+  most: number,
+  nowMs: number,
+  timeZone?: string,
+): DemoCustomer[] {
   const event = inventory.event?.value
   return [...inventory.ticketTypes.values()].flatMap(({ value: type }): DemoCustomer[] => {
     const price = type.prices.find(isPaidByOne)

@@ -37,7 +37,9 @@ export async function closeShifts(desk: DemoDesk): Promise<void> {
     const step = () => ({ operationId: newId(), shift: markOf(open) })
     // She has no coins to count, so she reads the expected cash, which only a manager's X report shows.
     const { report } = await desk.drawers.interim({ ...cashier, role: 'manager' }, step())
-    const cash = Object.fromEntries(report.sections.map(section => [section.currency, section.expectedMinor ?? 0]))
+    const cash = Object.fromEntries(
+      report.sections.map(section => [section.currency, section.expectedMinor ?? 0]),
+    )
     await desk.drawers.count(cashier, { ...step(), counted: { cash } })
     await desk.drawers.close(cashier, step())
   }

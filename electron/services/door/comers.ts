@@ -1,7 +1,7 @@
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { DoorVerdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
-import { type ListedTicket, type TicketIssue, placeId, standIn, ticketOn } from '#shared/door/listed-order'
+import { type ListedTicket, placeId, standIn, type TicketIssue, ticketOn } from '#shared/door/listed-order'
 import { ticketsWithCode } from '#shared/orders/elsewhere'
 import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
@@ -56,7 +56,9 @@ const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
 /** Sorts the tickets that one card represents: first the ticket for a performance at this door, then the customer's next one. */
 function byTurn(list: DoorList, eventId: string | undefined) {
   type Ticket = { eventId: string; gone?: string | undefined }
-  const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(performance => performance.eventId)
+  const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(
+    performance => performance.eventId,
+  )
   const rankOf = (ticket: Ticket) => {
     const at = served.indexOf(ticket.eventId)
     if (at >= 0) return at + (ticket.gone ? served.length : 0)

@@ -9,7 +9,7 @@ import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { allOrders, type Orders, orderIdIn, orderIdsOf } from '../orders'
 import type { ListedEntry } from './list'
-import { doorVenueOf, type DoorPerformance } from './list/venue'
+import { type DoorPerformance, doorVenueOf } from './list/venue'
 import type { Door } from './offline-service'
 import { keyOf } from './own-scans'
 

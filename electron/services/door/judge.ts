@@ -1,5 +1,12 @@
 import type { DoorChoice, DoorVerdict } from '#shared/door/contract'
-import { type DoorResult, insideSince, isInsideOn, noOrder, type Passage, type PassageDirection } from '#shared/door/entry'
+import {
+  type DoorResult,
+  insideSince,
+  isInsideOn,
+  noOrder,
+  type Passage,
+  type PassageDirection,
+} from '#shared/door/entry'
 import type { ListedTicket } from '#shared/door/listed-order'
 import { seatOf } from '#shared/halls/place-label'
 import { tillElsewhere } from '#shared/orders/elsewhere'
@@ -7,7 +14,7 @@ import { strayTicketId } from '../orders'
 import type { Comer } from './comers'
 import type { DoorList } from './list'
 import type { DoorPerformance } from './list/venue'
-import { keyOf, type OwnScans, type DoorScan } from './own-scans'
+import { type DoorScan, keyOf, type OwnScans } from './own-scans'
 
 /** A scan request, together with the door's settings. */
 export interface ScanRequest extends Pick<DoorChoice, 'eventId' | 'door'> {
@@ -154,7 +161,13 @@ interface ScanContext {
 }
 
 /** Anyone inside may leave, whatever has happened to their ticket. */
-function objectionToLeaving({ list, comer, performance, passages, isFresh }: ScanContext): DoorVerdict | undefined {
+function objectionToLeaving({
+  list,
+  comer,
+  performance,
+  passages,
+  isFresh,
+}: ScanContext): DoorVerdict | undefined {
   const isValid = !comer.flaw && !list.isOff(performance)
   if (isValid && !performance.allowsReentry) return { result: 'no-reentry' }
   const order = list.orders.get(comer.orderId ?? noOrder)

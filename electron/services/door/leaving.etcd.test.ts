@@ -24,53 +24,56 @@ const [from, to] = [new Date(noonMs).toISOString(), new Date(noonMs + 3 * dayMs)
 it.each<[string, Partial<Event>]>([
   ['cancelled', { start: from, status: 'cancelled' }],
   ['postponed', { start: to, postponement: { by: 'boss', from, to } }],
-])('lets out anyone who is inside on a refunded ticket, or when the performance is %s', async (_, calledOff) => {
-  await bringToTonight(venue.keys, eventId, { start: from })
-  const signer = await enrolSigner(venue.keys, 'T09')
-  const till = await venue.start()
-  const { orderId } = await sellSeats(till, 0, 1, 2)
-  const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
-  const codeOf = (slot: number) => signer.sign({ ...place(slot), orderId, issue: 1 })
-  await till.selling.refund(till.seller, {
-    orderId,
-    operationId: newId(),
-    places: [place(0)],
-    amountMinor: 40_00,
-    to: { method: 'cash' },
-  })
-  await till.caughtUp()
-  const clock = { ...systemClock, now: () => noonMs }
-  const door = await startDoor({ ...till, clock, waitMs: 60_000 }, { eventId })
-  onTestFinished(door.close)
-  door.connect({ ...door.link, isLive: () => true })
-  const heads = () => headsAt(door, door.list.hosting(eventId))
-  const leave = (slot: number) => door.scan(codeOf(slot), { way: 'out' })
+])(
+  'lets out anyone who is inside on a refunded ticket, or when the performance is %s',
+  async (_, calledOff) => {
+    await bringToTonight(venue.keys, eventId, { start: from })
+    const signer = await enrolSigner(venue.keys, 'T09')
+    const till = await venue.start()
+    const { orderId } = await sellSeats(till, 0, 1, 2)
+    const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
+    const codeOf = (slot: number) => signer.sign({ ...place(slot), orderId, issue: 1 })
+    await till.selling.refund(till.seller, {
+      orderId,
+      operationId: newId(),
+      places: [place(0)],
+      amountMinor: 40_00,
+      to: { method: 'cash' },
+    })
+    await till.caughtUp()
+    const clock = { ...systemClock, now: () => noonMs }
+    const door = await startDoor({ ...till, clock, waitMs: 60_000 }, { eventId })
+    onTestFinished(door.close)
+    door.connect({ ...door.link, isLive: () => true })
+    const heads = () => headsAt(door, door.list.hosting(eventId))
+    const leave = (slot: number) => door.scan(codeOf(slot), { way: 'out' })
 
-  const scanId = newId()
-  await door.scan(codeOf(0), { scanId, despite: 'refunded' })
-  await door.scan(codeOf(1))
-  expect(await leave(0)).toMatchObject({ result: 'out', isForGood: true })
-  expect(await door.routes.takeBack({ scanId }, undefined)).toEqual({ isOvertaken: true })
-  expect(await leave(0)).toMatchObject({ result: 'already-out', used: { at: expect.any(String) } })
-  expect(await door.routes.find({ text: 'A 1' })).toMatchObject({ parties: [], isSeatGivenBack: true })
+    const scanId = newId()
+    await door.scan(codeOf(0), { scanId, despite: 'refunded' })
+    await door.scan(codeOf(1))
+    expect(await leave(0)).toMatchObject({ result: 'out', isForGood: true })
+    expect(await door.routes.takeBack({ scanId }, undefined)).toEqual({ isOvertaken: true })
+    expect(await leave(0)).toMatchObject({ result: 'already-out', used: { at: expect.any(String) } })
+    expect(await door.routes.find({ text: 'A 1' })).toMatchObject({ parties: [], isSeatGivenBack: true })
 
-  const stray = signer.sign({ ...place(3), eventId: 'matinee', orderId, issue: 1 })
-  const { result: objection } = (await door.scan(stray)) ?? {}
-  await door.scan(stray, { despite: objection })
-  expect(heads()).toBe(2)
-  expect(await door.scan(stray, { way: 'out' })).toMatchObject({ result: 'out', isForGood: true })
+    const stray = signer.sign({ ...place(3), eventId: 'matinee', orderId, issue: 1 })
+    const { result: objection } = (await door.scan(stray)) ?? {}
+    await door.scan(stray, { despite: objection })
+    expect(heads()).toBe(2)
+    expect(await door.scan(stray, { way: 'out' })).toMatchObject({ result: 'out', isForGood: true })
 
-  await bringToTonight(venue.keys, eventId, calledOff)
-  await till.caughtUp()
-  await door.following.look()
-  expect(heads()).toBe(1)
-  expect(door.list.near()).toMatchObject([{ eventId }])
-  expect((await door.routes.find({ text: 'A 2' })).parties).toHaveLength(1)
-  expect(await leave(2)).toMatchObject({ result: 'not-in' })
-  expect(await leave(1)).toMatchObject({ result: 'out', isForGood: true })
-  expect(heads()).toBe(0)
-  await bringToTonight(venue.keys, eventId, { status: 'on-sale' })
-})
+    await bringToTonight(venue.keys, eventId, calledOff)
+    await till.caughtUp()
+    await door.following.look()
+    expect(heads()).toBe(1)
+    expect(door.list.near()).toMatchObject([{ eventId }])
+    expect((await door.routes.find({ text: 'A 2' })).parties).toHaveLength(1)
+    expect(await leave(2)).toMatchObject({ result: 'not-in' })
+    expect(await leave(1)).toMatchObject({ result: 'out', isForGood: true })
+    expect(heads()).toBe(0)
+    await bringToTonight(venue.keys, eventId, { status: 'on-sale' })
+  },
+)
 
 it.each([true, false])(
   'lists people admitted on another performance’s ticket, and lets them out by name (network: %s)',
@@ -107,7 +110,11 @@ it.each([true, false])(
     expect(await usedTickets(atNoon, await readOrder(venue.keys, orderId))).toHaveLength(1)
     const { parties } = await door.routes.find({ text: 'stray' })
     expect(parties).toMatchObject([{ eventId: 'later', tickets: [{ used: {} }] }])
-    const who = { orderId, eventId: 'later', ticketIds: parties[0]?.tickets.map(ticket => ticket.ticketId) ?? [] }
+    const who = {
+      orderId,
+      eventId: 'later',
+      ticketIds: parties[0]?.tickets.map(ticket => ticket.ticketId) ?? [],
+    }
     await door.decide(
       { scanId: newId(), way: 'out', how: 'name', by: undefined, eventId },
       byName(door.list, who),

@@ -9,7 +9,7 @@ import type { Uses } from '../../terminal/uses'
 import { orderIn, orderKey, ordersWithOldCode } from '../orders'
 import { type DoorClusterLink, type DoorKeyValues, scansAtOnce } from './decide'
 import type { Knowledge } from './judge'
-import { keyOf, type DoorScan } from './own-scans'
+import { type DoorScan, keyOf } from './own-scans'
 
 const { entry } = keyspace
 /** A till's heartbeat is confirmed every two seconds. */

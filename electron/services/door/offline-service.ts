@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { backgroundJob } from '../../cluster/background-job'
 import type { OfflineServiceRoutes, OwnFiles } from '../../terminal/offline-service'
-import { decide, type DoorClusterLink } from './decide'
+import { type DoorClusterLink, decide } from './decide'
 import { DoorList } from './list'
 import { readList, writeList } from './list/file'
 import { createLooks } from './looks'

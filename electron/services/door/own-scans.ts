@@ -42,7 +42,10 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
     const { passage } = line.scan
     const before = lines.get(passage.scanId)?.scan
     if (before)
-      byEntry.set(keyOf(before), byEntry.get(keyOf(before))?.filter(passage => passage !== before.passage) ?? [])
+      byEntry.set(
+        keyOf(before),
+        byEntry.get(keyOf(before))?.filter(passage => passage !== before.passage) ?? [],
+      )
     if (line.is === 'withdrawn') return void lines.delete(passage.scanId)
     lines.set(passage.scanId, line)
     byEntry.set(keyOf(line.scan), [...(byEntry.get(keyOf(line.scan)) ?? []), passage])

@@ -1,6 +1,6 @@
 import { found } from '../../terminal/edit-record'
 import type { Knowledge } from './judge'
-import { keyOf, type DoorScan } from './own-scans'
+import { type DoorScan, keyOf } from './own-scans'
 
 /**
  * Records that the people in one scan did not go through after all. Entries are append-only, so this adds a correcting

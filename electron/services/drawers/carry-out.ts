@@ -28,7 +28,12 @@ type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | '
 }
 
 /** A step's audit record, its writes in addition to the cash book, and its result. The subject defaults to the drawer. */
-export type PlannedDrawerStep<Result> = AuditAction & { drawer: number; subject?: string; also?: Op[]; result: Result }
+export type PlannedDrawerStep<Result> = AuditAction & {
+  drawer: number
+  subject?: string
+  also?: Op[]
+  result: Result
+}
 
 /** A step that takes a tray out of a busy till has to commit between two sales, which may take many attempts. */
 const planTries = 30

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Movement } from '#shared/drawers/movement'
 import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import type { Sequences, DrawerNumberSeries } from '../../data/keyspace'
+import type { DrawerNumberSeries, Sequences } from '../../data/keyspace'
 
 /** Who performs a step, where and when. */
 export interface CashBookContext {

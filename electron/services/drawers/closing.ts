@@ -14,12 +14,16 @@ import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 import { readDays, readRecords } from './records'
 import { safeCountsOf } from './safe-counts'
 import { requireReach } from './shifts'
 
-export type Closings = Service<'drawers', 'close' | 'approve' | 'approveAlone' | 'closing' | 'days', DrawerOperator>
+export type Closings = Service<
+  'drawers',
+  'close' | 'approve' | 'approveAlone' | 'closing' | 'days',
+  DrawerOperator
+>
 
 /** Closes shifts, and reads the closed ones. */
 export function createClosings(options: DrawerOptions): Closings {

@@ -20,7 +20,7 @@ import { carryOut } from './carry-out'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
 import { readLooseCash, readPostedOutside } from './loose-cash'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 import { mayOweMoney, readRecords } from './records'
 import { requireReach } from './shifts'
 

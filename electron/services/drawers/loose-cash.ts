@@ -7,7 +7,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { carryOut } from './carry-out'
 import { movementDetail } from './movements'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 import { readDays, readSince } from './records'
 import { requireReach } from './shifts'
 

@@ -4,10 +4,10 @@ import {
   isAboveCashOutLimit,
   isReversible,
   type Movement,
+  type MovementWitness,
   movement as movementShape,
   movementWays,
   roleToReverse,
-  type MovementWitness,
 } from '#shared/drawers/movement'
 import { reportOf } from '#shared/drawers/report'
 import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
@@ -22,7 +22,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { found } from '../../terminal/edit-record'
 import { reaches } from '../../terminal/format-version'
 import { carryOut } from './carry-out'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 import { readDays, readRecords } from './records'
 
 export interface Witnesses {

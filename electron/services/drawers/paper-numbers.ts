@@ -15,7 +15,7 @@ import { absentTills, ownPaperDue, papersDue } from '../../terminal/absent-tills
 import type { AuditLogEntry } from '../../terminal/audit-log'
 import { editTries } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 import { daysInDoubt, skipping } from './skipping'
 
 /** The names of the tills whose last numbers the screens ask for. */

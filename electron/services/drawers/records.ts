@@ -41,7 +41,11 @@ export async function readRecords(
 }
 
 /** The postings of these tills since a business day, regardless of shift. Reads each audit trail backwards to that day. */
-export async function readSince(connection: Connection, tills: string[], day: string): Promise<OrderPosting[]> {
+export async function readSince(
+  connection: Connection,
+  tills: string[],
+  day: string,
+): Promise<OrderPosting[]> {
   const posted: OrderPosting[] = []
   for (const terminalId of tills) {
     const kv = await connection.get(keyspace.ledger.key(terminalId))

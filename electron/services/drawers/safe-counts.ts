@@ -26,7 +26,10 @@ export async function safeCountsOf(
 const isOfSafe = ({ shift }: Closing) => shift.drawer === safe
 
 /** The safe's last shift that began before `day`, if it is closed. */
-async function lastBegunBefore({ connection, replica }: SafeCountDependencies, day: string): Promise<Closing[]> {
+async function lastBegunBefore(
+  { connection, replica }: SafeCountDependencies,
+  day: string,
+): Promise<Closing[]> {
   const drawer = replica.state.drawers.get(drawerKey(safe))
   if (!drawer || (drawer.shift && drawer.shift.day < day)) return []
   let end = closing.prefix(day)

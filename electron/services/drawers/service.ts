@@ -21,13 +21,14 @@ import { markedIfRestored } from './from-backup'
 import { openGivenNumbers } from './given-numbers'
 import { createLooseCash } from './loose-cash'
 import { createMovements, type Witnesses } from './movements'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 import { asksOwnPaperOf, asksPaperOf, createPaperNumbers } from './paper-numbers'
 import { openProvisionalCounts } from './provisional'
 import { createShifts, requireReach } from './shifts'
 
 /** The venue's drawers: their shifts, movements, counts and Z reports. */
-export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, DrawerOperator> {
+export interface Drawers
+  extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, DrawerOperator> {
   readonly state: ObservableState<DrawersState>
   /** The dependencies of a drawer step, in addition to the till's parts. Settlements are drawer steps too. */
   readonly forSteps: Pick<DrawerOptions, 'given' | 'tell'>
@@ -125,7 +126,9 @@ function stateOf(
   const { state } = replica
   const drawers = [...state.drawers.values()]
     .sort((one, other) => one.number - other.number)
-    .map(drawer => (drawer.shift ? { ...drawer, shift: markedIfRestored({ replica, terminalId }, drawer.shift) } : drawer))
+    .map(drawer =>
+      drawer.shift ? { ...drawer, shift: markedIfRestored({ replica, terminalId }, drawer.shift) } : drawer,
+    )
   const series = keptOf(state, keyspace.series).get(seriesKey)
   return {
     rules: drawerRulesOf(state),

@@ -2,11 +2,11 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { highest } from '#shared/drawers/last-numbers'
 import {
-  type SettlementDraft,
   draftOf,
   hasNews,
   markOfPaper,
   type Settlement,
+  type SettlementDraft,
   scopeOf,
 } from '#shared/drawers/settlement'
 import { safe } from '#shared/drawers/shift'

@@ -7,7 +7,7 @@ import { reaches } from '../../terminal/format-version'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import type { DrawerDone } from './drawer-done'
-import type { DrawerOptions, DrawerOperator } from './options'
+import type { DrawerOperator, DrawerOptions } from './options'
 
 /** Opens shifts, and moves their trays into and out of tills. */
 export function createShifts(

@@ -2,7 +2,7 @@ import { highest, type LastDrawerNumbers } from '#shared/drawers/last-numbers'
 import { safe } from '#shared/drawers/shift'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { put } from '../../cluster/etcd/txn'
-import { keyspace, type DrawerNumberSeries, seriesKey } from '../../data/keyspace'
+import { type DrawerNumberSeries, keyspace, seriesKey } from '../../data/keyspace'
 import type { AuditLogEntry } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 import { venueToday } from '../../terminal/venue-day'
@@ -10,7 +10,12 @@ import { venueToday } from '../../terminal/venue-day'
 type NumberSkipDependencies = Uses<'connection' | 'replica' | 'clock'>
 
 /** The write that advances the venue's series past `given`, and the audit record that explains the gap. */
-export async function skipping(options: NumberSkipDependencies, actor: string, series: DrawerNumberSeries, given: LastDrawerNumbers) {
+export async function skipping(
+  options: NumberSkipDependencies,
+  actor: string,
+  series: DrawerNumberSeries,
+  given: LastDrawerNumbers,
+) {
   const detail = { from: highest(series), to: highest(series, given) }
   const next: DrawerNumberSeries = { ...series, ...detail.to }
   for (const [last, list] of [

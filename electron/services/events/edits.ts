@@ -5,7 +5,7 @@ import type { Compare, Connection, KeyValue, Op } from '../../cluster/etcd/model
 import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
-import { type RecordChange, type EditOptions, editRecord, found } from '../../terminal/edit-record'
+import { type EditOptions, editRecord, found, type RecordChange } from '../../terminal/edit-record'
 
 /** An event's ticket types as read, with comparisons that check they are unchanged. */
 export interface ReadTypes {

@@ -22,7 +22,11 @@ export function dateCounts(state: ReplicaState): Map<string, number> {
 }
 
 /** Adds standalone events to a production as dates. @throws Refusal any thrown by `editEvent` */
-export async function joinProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: JoinProductionInput) {
+export async function joinProduction(
+  options: MakingOptions,
+  by: Actor,
+  { productionId, eventIds }: JoinProductionInput,
+) {
   const counts = dateCounts(await caughtUp(options))
   for (const eventId of eventIds)
     await editEvent(options, by, eventId, async value => {
@@ -37,7 +41,11 @@ export async function joinProduction(options: MakingOptions, by: Actor, { produc
 }
 
 /** Turns dates of a production into standalone events. @throws Refusal any thrown by `editEvent` */
-export async function leaveProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: JoinProductionInput) {
+export async function leaveProduction(
+  options: MakingOptions,
+  by: Actor,
+  { productionId, eventIds }: JoinProductionInput,
+) {
   const taken = [...dateCounts(await caughtUp(options)).keys()]
   for (const eventId of eventIds) {
     // A production created from this event keeps the event's id, so the event needs a new production id.

@@ -16,7 +16,10 @@ export const eventRoutes = ({
   connection,
   replica,
   clock,
-}: Uses<'connection' | 'replica' | 'clock'> & { events: EventService; settings: SettingsService }): Routes<'events'> => ({
+}: Uses<'connection' | 'replica' | 'clock'> & {
+  events: EventService
+  settings: SettingsService
+}): Routes<'events'> => ({
   events: {
     ...events,
     // An older till would omit the reason from the customers' emails.

@@ -1,7 +1,7 @@
 import type { Event, TicketType } from '#shared/events/event'
 import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/events/event-details'
 import type { Actor } from '../../terminal/audit-log'
-import type { RecordChange, EditOptions } from '../../terminal/edit-record'
+import type { EditOptions, RecordChange } from '../../terminal/edit-record'
 import { editEvent, editType } from './edits'
 
 /** The change that applies these details to an event, with a record of each field that differs. */

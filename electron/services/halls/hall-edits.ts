@@ -6,7 +6,7 @@ import { removePrefix } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
-import { type RecordChange, editRecord, found } from '../../terminal/edit-record'
+import { editRecord, found, type RecordChange } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { editorOf, eventsOf } from './listing'
 

@@ -18,7 +18,10 @@ export function agenciesAt(state: ReplicaState, eventId: string): AgencyAt[] {
   const event = state.inventories.get(eventId)?.event?.value ?? {}
   const lists = [...keptOf(state, keyspace.agencyList).values()].filter(list => list.eventId === eventId)
   const places = state.inventories.get(eventId)?.unloaded ? [] : heldPlaces(state, eventId)
-  const names = [...lists.map(list => list.agency), ...places.flatMap(({ why }) => agencyOf(why, event) ?? [])]
+  const names = [
+    ...lists.map(list => list.agency),
+    ...places.flatMap(({ why }) => agencyOf(why, event) ?? []),
+  ]
   return [...new Set(names)].map(agency => ({
     agency,
     held: places.filter(({ why }) => agencyOf(why, event) === agency),

@@ -14,7 +14,7 @@ import { type ReplicaState, typesSelling } from '../../data/replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
-import { cameOf, type Orders, type EventParty } from '../orders'
+import { cameOf, type EventParty, type Orders } from '../orders'
 import type { Approved, SellingService } from '../selling'
 import { heldPlaces, wouldBeDue, wouldStayHeld } from './held-places'
 import { seatGuests } from './seat-guests'
@@ -24,7 +24,9 @@ type GuestSeat = Pick<Place, 'areaId' | 'slot'>
 type Manager = Pick<Approved, 'username' | 'name'>
 
 /** A guest list has no record of its own. It consists of the orders that name a host. */
-export function createGuestLists(options: GuestListDependencies): Service<'holds', 'guests' | 'addGuests', Manager> {
+export function createGuestLists(
+  options: GuestListDependencies,
+): Service<'holds', 'guests' | 'addGuests', Manager> {
   const { orders, auditLog, replica, clock } = options
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
 
@@ -88,7 +90,12 @@ export function createGuestLists(options: GuestListDependencies): Service<'holds
 }
 
 /** All places in a standing area are treated as adjacent. */
-function areNeighbours({ inventories }: ReplicaState, eventId: string, one: GuestSeat, other: GuestSeat): boolean {
+function areNeighbours(
+  { inventories }: ReplicaState,
+  eventId: string,
+  one: GuestSeat,
+  other: GuestSeat,
+): boolean {
   const rows = inventories.get(eventId)?.areas.get(one.areaId)?.section?.rows
   const at = (seats: readonly { slot: number }[], { slot }: GuestSeat) =>
     seats.findIndex(seat => seat.slot === slot)

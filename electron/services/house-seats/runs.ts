@@ -33,7 +33,12 @@ export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: 
  * The step's equivalent places at another performance that pass one of `tests`: the same seats, or the same number of
  * standing places. Earlier tests take priority.
  */
-function samePlaces(state: ReplicaState, { eventId, ranges }: UnblockInput, otherId: string, tests: readonly SlotPredicate[]) {
+function samePlaces(
+  state: ReplicaState,
+  { eventId, ranges }: UnblockInput,
+  otherId: string,
+  tests: readonly SlotPredicate[],
+) {
   const [inventory, other] = [state.inventories.get(eventId), state.inventories.get(otherId)]
   if (!inventory || !other) return []
   return [...other.areas].flatMap(([areaId, area]) => {

@@ -36,7 +36,12 @@ it('emails reprinted tickets to the buyer, only a warning to a typed address, an
     Promise.all(
       provider.taken.map(async ({ to, source }) => {
         const { subject = '', text = '', attachments } = await PostalMime.parse(source)
-        return { to, subject, text: text.replace(/\s+/g, ' '), files: attachments.map(attachment => attachment.mimeType) }
+        return {
+          to,
+          subject,
+          text: text.replace(/\s+/g, ' '),
+          files: attachments.map(attachment => attachment.mimeType),
+        }
       }),
     )
   const letter = (to: string, subject: string, says: string, files: string[]) => ({

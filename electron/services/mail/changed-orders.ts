@@ -15,7 +15,7 @@ import { letterParts } from './letter-parts'
 import { typedAddressOf } from './order-address'
 import type { OrderSources } from './order-letter'
 import { mailedOrder } from './order-mail'
-import { mailKind, type MailTemplate } from './outbox'
+import { type MailTemplate, mailKind } from './outbox'
 import { readerOf } from './readers'
 
 const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTickets: z.boolean() }))

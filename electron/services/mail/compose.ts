@@ -8,7 +8,11 @@ import type { EmailContent } from './outbox'
 import type { Addressee } from './readers'
 
 /** Wraps the email in a greeting and the venue's name and address. */
-export function framed(letter: EmailContent, { name, language }: Addressee, state: ReplicaState): EmailContent {
+export function framed(
+  letter: EmailContent,
+  { name, language }: Addressee,
+  state: ReplicaState,
+): EmailContent {
   const text = catalogues[language].mailText.letter
   const venue = venueOf(state)
   const place = venue && venueAddress(venue)

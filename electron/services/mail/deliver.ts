@@ -7,9 +7,9 @@ import { oneLine, type Server } from './failures'
 import type { MailSetup } from './mailing'
 import type { MailTemplate } from './outbox'
 import { type Addressee, readerOf } from './readers'
-import type { SmtpOutcome, Smtp } from './smtp'
+import type { Smtp, SmtpOutcome } from './smtp'
 import { blamed, endStops, stopSending, stopsAt } from './stops'
-import { changeMail, ended, type VersionedMail, instantAt, pauseMs, replaceMail, waiting } from './store'
+import { changeMail, ended, instantAt, pauseMs, replaceMail, type VersionedMail, waiting } from './store'
 
 export interface Courier extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
   writers: readonly MailTemplate[]
@@ -46,11 +46,16 @@ export async function deliver(
   const modRevision = await replaceMail(connection, found, value)
   if (!modRevision) return undefined
 
-  const end = await attempt(courier, server, { value, modRevision }, reader).catch((error: unknown): DeliveryResult => {
-    log.warn({ 'event.action': 'mail-not-written', err: error }, 'could not prepare an email; will try again')
-    const answer = oneLine(error instanceof Error ? error.message : String(error))
-    return { state: 'waiting', problem: { cause: 'unwritable', answer } }
-  })
+  const end = await attempt(courier, server, { value, modRevision }, reader).catch(
+    (error: unknown): DeliveryResult => {
+      log.warn(
+        { 'event.action': 'mail-not-written', err: error },
+        'could not prepare an email; will try again',
+      )
+      const answer = oneLine(error instanceof Error ? error.message : String(error))
+      return { state: 'waiting', problem: { cause: 'unwritable', answer } }
+    },
+  )
   // Log neither the address nor the server's response, which may contain it.
   const labels = {
     'labels.mail': mailKey(value),
@@ -84,7 +89,12 @@ function waitingAfter(problem: MailProblem, message: StoredMail, nowMs: number, 
   return waiting(message, nowMs, pauseMs(message.tries) + (cause === 'sender' ? stopMs : 0), problem)
 }
 
-async function attempt(courier: Courier, server: Server, mail: VersionedMail, reader: Addressee): Promise<DeliveryResult> {
+async function attempt(
+  courier: Courier,
+  server: Server,
+  mail: VersionedMail,
+  reader: Addressee,
+): Promise<DeliveryResult> {
   const { connection, replica, clock, writers } = courier
   const { value: message } = mail
   if (!reader.address) return { state: 'dropped', problem: { cause: 'no-address' } }
@@ -98,7 +108,8 @@ async function attempt(courier: Courier, server: Server, mail: VersionedMail, re
     content: () => compose(letter, { ...envelope, nowMs: clock.now() }),
     async beforeEnd() {
       const sending = { ...message, state: 'sending' as const, dueAt: instantAt(clock.now() + turnMs) }
-      if (!(await replaceMail(connection, mail, sending))) throw new Error('The message was changed meanwhile')
+      if (!(await replaceMail(connection, mail, sending)))
+        throw new Error('The message was changed meanwhile')
     },
   })
 }

@@ -13,7 +13,10 @@ type MailListDependencies = Uses<'connection' | 'replica'>
 /** The maximum number of messages that the outbox lists for each `Shelf`. */
 const listedAtMost = 50
 
-export const newestFirst = async ({ connection }: MailListDependencies, orderId: string): Promise<StoredMail[]> =>
+export const newestFirst = async (
+  { connection }: MailListDependencies,
+  orderId: string,
+): Promise<StoredMail[]> =>
   (await mailAbout(connection, orderId))
     .map(({ value }) => value)
     .sort((a, b) => b.queuedAt.localeCompare(a.queuedAt))
@@ -60,7 +63,10 @@ async function listOf(sources: MailListDependencies, messages: readonly StoredMa
  * Messages do not store the customer's address. After a merge, the current address may differ from the one the message
  * was sent to.
  */
-async function mayHaveGoneElsewhere({ connection }: MailListDependencies, { state, address, username }: StoredMail) {
+async function mayHaveGoneElsewhere(
+  { connection }: MailListDependencies,
+  { state, address, username }: StoredMail,
+) {
   if (address || !username || state === 'waiting') return false
   const kv = await connection.get(keyspace.user.key(username))
   const decoded = kv && keyspace.user.decode(kv.value)

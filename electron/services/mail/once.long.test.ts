@@ -60,38 +60,41 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     ['with the server’s 250 on its way', { answers: taken }, 'uncertain', 1],
     ['between the 250 and the write that records it', { answers: taken, goesOn: true }, 'uncertain', 1],
   ]
-  it.each(cuts)('sends nothing twice when a till crashes %s', async (_, { goesOn, ...where }, state, copies) => {
-    await using venue = await openMailVenue()
-    const first = await venue.startTill()
-    let hasDied = false
-    using line = await startCuttingLine(server.ports.starttls, {
-      ...where,
-      there() {
-        first.die()
-        hasDied = true
-        return goesOn && 'go-on'
-      },
-    })
-    await first.use(plainAt(line.port))
-    const message = await venue.queue()
-    await poll(async () => hasDied).toBe(true)
-    if (!goesOn) line.hangUp()
-    await first.close()
+  it.each(cuts)(
+    'sends nothing twice when a till crashes %s',
+    async (_, { goesOn, ...where }, state, copies) => {
+      await using venue = await openMailVenue()
+      const first = await venue.startTill()
+      let hasDied = false
+      using line = await startCuttingLine(server.ports.starttls, {
+        ...where,
+        there() {
+          first.die()
+          hasDied = true
+          return goesOn && 'go-on'
+        },
+      })
+      await first.use(plainAt(line.port))
+      const message = await venue.queue()
+      await poll(async () => hasDied).toBe(true)
+      if (!goesOn) line.hangUp()
+      await first.close()
 
-    venue.clock.pass(turnMs)
-    const second = await venue.startTill()
-    await poll(message.stored).toMatchObject({ state })
-    // Once a later message has been sent, the till has had its chance to resend the first.
-    venue.clock.pass(pauseMs(99))
-    await poll((await venue.queue()).stored).toMatchObject({ state: 'sent' })
-    expect(await server.taken(message.address)).toBe(copies)
+      venue.clock.pass(turnMs)
+      const second = await venue.startTill()
+      await poll(message.stored).toMatchObject({ state })
+      // Once a later message has been sent, the till has had its chance to resend the first.
+      venue.clock.pass(pauseMs(99))
+      await poll((await venue.queue()).stored).toMatchObject({ state: 'sent' })
+      expect(await server.taken(message.address)).toBe(copies)
 
-    await second.mail.again(admin, message.name)
-    await poll(message.stored).toMatchObject({ state: 'sent' })
-    const all = state === 'sent' ? 1 : copies + 1
-    await poll(() => server.received(message.address)).toHaveLength(all)
-    expect(new Set((await server.received(message.address)).map(({ messageId }) => messageId)).size).toBe(1)
-  })
+      await second.mail.again(admin, message.name)
+      await poll(message.stored).toMatchObject({ state: 'sent' })
+      const all = state === 'sent' ? 1 : copies + 1
+      await poll(() => server.received(message.address)).toHaveLength(all)
+      expect(new Set((await server.received(message.address)).map(({ messageId }) => messageId)).size).toBe(1)
+    },
+  )
 
   it('withholds the final dot and retries when it is unknown whether the cluster recorded the handover', async () => {
     await using venue = await openMailVenue()

@@ -97,7 +97,9 @@ export function mailKind<S extends z.ZodType>(kind: string, shape: S) {
       }
       return nested({ compare: [absent(mailKey(message))], success: mailWrites(undefined, message) })
     },
-    writer: (write: (data: z.output<S>, reader: MailRecipient) => Promise<EmailContent | undefined>): MailTemplate => ({
+    writer: (
+      write: (data: z.output<S>, reader: MailRecipient) => Promise<EmailContent | undefined>,
+    ): MailTemplate => ({
       kind,
       write: (data, reader) => write(shape.parse(data), reader),
     }),

@@ -1,7 +1,7 @@
 import { bulkhead } from 'cockatiel'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
-import { type VersionedMail, indexed, instantAt, keptMs, mailAbout } from './store'
+import { indexed, instantAt, keptMs, mailAbout, type VersionedMail } from './store'
 
 export const dayMs = 86_400_000
 
@@ -93,4 +93,5 @@ export function followQueue({ connection, replica, clock }: Uses<'connection' | 
 export type MailQueue = ReturnType<typeof followQueue>
 
 /** Every till must sort the same way, because the call list depends on this order. */
-const byKey = ({ value: a }: VersionedMail, { value: b }: VersionedMail) => (a.about + a.mailId < b.about + b.mailId ? -1 : 1)
+const byKey = ({ value: a }: VersionedMail, { value: b }: VersionedMail) =>
+  a.about + a.mailId < b.about + b.mailId ? -1 : 1

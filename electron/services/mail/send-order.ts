@@ -47,7 +47,11 @@ export async function sendOrder(
  * Like `sendOrder`, for many orders in batches. A `mailId` is queued only once for as long as its message is retained.
  * @returns the ids of the orders skipped because they have no address or no documents
  */
-export async function sendOrders(options: OrderMailDependencies, by: Actor, all: readonly OrderMailRequest[]): Promise<Set<string>> {
+export async function sendOrders(
+  options: OrderMailDependencies,
+  by: Actor,
+  all: readonly OrderMailRequest[],
+): Promise<Set<string>> {
   const unwritten = new Set<string>()
   const orNone = (wanted: OrderMailRequest) =>
     messageFor(options, by, wanted).catch((error: unknown) => {
@@ -64,7 +68,10 @@ export async function sendOrders(options: OrderMailDependencies, by: Actor, all:
   return unwritten
 }
 
-async function queueTogether(options: OrderMailDependencies, messages: readonly OrderMailMessage[]): Promise<void> {
+async function queueTogether(
+  options: OrderMailDependencies,
+  messages: readonly OrderMailMessage[],
+): Promise<void> {
   const [entry, ...moreEntries] = messages.map(message => message.entry)
   if (!entry) return
   const compare = messages.map(({ key }) => absent(key))
@@ -78,7 +85,11 @@ async function queueTogether(options: OrderMailDependencies, messages: readonly 
 type OrderMailMessage = NonNullable<Awaited<ReturnType<typeof messageFor>>>
 
 /** Undefined if this message was already queued, or another is on its way to the same address. */
-async function messageFor(options: OrderMailDependencies, by: Actor, { order, mailId, address: typed }: OrderMailRequest) {
+async function messageFor(
+  options: OrderMailDependencies,
+  by: Actor,
+  { order, mailId, address: typed }: OrderMailRequest,
+) {
   const { connection, clock, replica } = options
   const terminalId = hostOf(replica.state, options.terminalId)
   const { orderId, number, status, buyer: username, language } = order

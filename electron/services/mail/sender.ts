@@ -13,7 +13,7 @@ import type { Password } from './password'
 import { isAwaited, lapsesMs, type MailQueue } from './queue'
 import { openSmtp } from './smtp'
 import { blamed, canSignIn, restMs, stopsAt } from './stops'
-import { ended, type VersionedMail, keptMs, onShelf, readMail, replaceMail } from './store'
+import { ended, keptMs, onShelf, readMail, replaceMail, type VersionedMail } from './store'
 
 /** How long a message is reserved for the till that queued it, because only that till can attach the original receipt. */
 const firstTurnMs = 20_000
@@ -38,7 +38,11 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
   const aheadMs = () => clock.now() - slowestClockMs(replica.state.presences, clock.now())
 
   /** Calls `act` for each message that has been due for `afterMs`. @returns when to check `shelf` again */
-  async function each(shelf: MailFolder, afterMs: number, act: (found: VersionedMail) => Promise<void>): Promise<number> {
+  async function each(
+    shelf: MailFolder,
+    afterMs: number,
+    act: (found: VersionedMail) => Promise<void>,
+  ): Promise<number> {
     for await (const { key, dueMs } of onShelf(connection, shelf)) {
       if (dueMs + afterMs > clock.now()) return dueMs + afterMs
       if (isClosing) break

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { isDeepStrictEqual } from 'node:util'
 import type SmtpConnection from 'nodemailer/lib/smtp-connection'
 import type { MailProblem } from '#shared/mail/mail'
-import { type SmtpError, problemOf, type Server, trustOf } from './failures'
+import { problemOf, type Server, type SmtpError, trustOf } from './failures'
 
 /** `waiting` means that the server has definitely not accepted the message, but may do so later. */
 export type SmtpOutcome =

@@ -1,7 +1,7 @@
 import type { MailCause, MailProblem, MailStop } from '#shared/mail/mail'
 import type { Uses } from '../../terminal/uses'
 import { withoutAddresses } from './failures'
-import { changeMailing, type StoredMailing, type MailSetup } from './mailing'
+import { changeMailing, type MailSetup, type StoredMailing } from './mailing'
 import { instantAt, pauseMs } from './store'
 
 type MailStopDependencies = Uses<'connection' | 'clock' | 'terminalId'>

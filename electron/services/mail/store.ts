@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { MailProblem, MailState } from '#shared/mail/mail'
 import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { getPrefix, maxOps, rangeAt, unchanged } from '../../cluster/etcd/txn'
-import { keyspace, mailKey, type MailFolder, type StoredMail } from '../../data/keyspace'
+import { keyspace, type MailFolder, mailKey, type StoredMail } from '../../data/keyspace'
 import type { Versioned } from '../../data/replica'
 import { editTries } from '../../terminal/edit-record'
 import { mailWrites } from './outbox'
@@ -28,7 +28,10 @@ export function foundIn(kv: KeyValue | undefined): VersionedMail | undefined {
 export const readMail = async (connection: Connection, key: string) => foundIn(await connection.get(key))
 
 /** The messages about the given orders or users. */
-export async function mailAbout(connection: Connection, about: string | readonly string[]): Promise<VersionedMail[]> {
+export async function mailAbout(
+  connection: Connection,
+  about: string | readonly string[],
+): Promise<VersionedMail[]> {
   const reads = [about].flat().map(one => getPrefix(keyspace.mail.prefix(one)))
   const all: VersionedMail[] = []
   while (reads.length > 0) {

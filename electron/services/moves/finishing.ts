@@ -74,7 +74,11 @@ export function createFinishing(options: FinishingOptions): Finishing {
  * so any terminal can resume it, and tickets refunded or swapped in the meantime are handled in their current state.
  * @returns whether anything was written
  */
-async function goOn(options: FinishingOptions, performance: PerformanceToMove, move: EventMove): Promise<boolean> {
+async function goOn(
+  options: FinishingOptions,
+  performance: PerformanceToMove,
+  move: EventMove,
+): Promise<boolean> {
   const { kv, event, claims } = performance
   const kept = [...claims.values()].filter(({ claim }) => seatLeftFor(claim))
   const newSeats = new Map(kept.flatMap(block => guestFor(performance, block)))

@@ -4,7 +4,7 @@ import type { Order } from '#shared/orders/order'
 import { keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import type { Customers } from '../customers'
-import { type PerformanceToMove, type MoveReadDependencies, readOwners } from './reading'
+import { type MoveReadDependencies, type PerformanceToMove, readOwners } from './reading'
 
 export type BuyerLookup = Pick<Customers, 'named'>
 

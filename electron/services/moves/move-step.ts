@@ -3,6 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { EventMove } from '#shared/events/event'
 import { obstacleOf } from '#shared/moves/obstacles'
 import { type EventSeat, type Slot, slotKey, slotOf } from '#shared/moves/seating'
+import { rangesOf, type SlotRange } from '#shared/selling/block'
 import type { Compare, Op } from '../../cluster/etcd/model'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { claimKey, keyspace, prefixEnd } from '../../data/keyspace'
@@ -13,8 +14,6 @@ import type { OrderRecord } from '../orders'
 import { fitTogether, type MoveLimits, orderMoves, weightOf } from './order-steps'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'
-import { rangesOf, type SlotRange } from '#shared/selling/block'
-
 
 /** The maximum number of claim ranges compared in one transaction. */
 const rangesAtMost = 16

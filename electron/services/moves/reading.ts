@@ -79,7 +79,10 @@ export function arrangementOf(
 }
 
 /** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
-export async function readTarget({ connection, replica }: MoveReadDependencies, id: PlanVersionId): Promise<MoveTarget> {
+export async function readTarget(
+  { connection, replica }: MoveReadDependencies,
+  id: PlanVersionId,
+): Promise<MoveTarget> {
   const kv = found(await connection.get(planKey(id)), 'plan', id.layoutId)
   const plan = keyspace.plan.read(kv)
   await replica.reached(kv.modRevision)

@@ -1,7 +1,7 @@
 import type { MoveChoices, MovePreview } from '#shared/moves/contract'
 import { movesOf } from '#shared/moves/moved-tickets'
 import { obstacleOf } from '#shared/moves/obstacles'
-import { type SeatedParty, partiesOf } from '#shared/moves/parties'
+import { partiesOf, type SeatedParty } from '#shared/moves/parties'
 import { type ChosenSlots, confirmed, proposalsFor } from '#shared/moves/proposals'
 import { type EventSeat, isWheelchair, slotKey, slotOf, ticketWords } from '#shared/moves/seating'
 import type { NamedPlace, Order } from '#shared/orders/order'

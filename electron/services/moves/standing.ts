@@ -8,7 +8,7 @@ import { put, remove } from '../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { planCapacity } from '../events'
-import type { Claimed, PerformanceToMove, MoveTarget } from './reading'
+import type { Claimed, MoveTarget, PerformanceToMove } from './reading'
 
 type GeneralAdmissionArea = Area & { kind: 'general-admission' }
 
@@ -24,7 +24,11 @@ export interface StandingChange {
  * A standing area is updated only where the two plans differ, so an area that a manager added, resized or renamed for
  * this performance is preserved.
  */
-export function standingChange(by: Actor, performance: PerformanceToMove, { plan }: MoveTarget): StandingChange {
+export function standingChange(
+  by: Actor,
+  performance: PerformanceToMove,
+  { plan }: MoveTarget,
+): StandingChange {
   const { eventId } = performance.event
   const change: StandingChange = { areas: [], ops: [], effects: [], obstacles: [] }
   const claimsIn = ({ areaId }: GeneralAdmissionArea) =>

@@ -7,7 +7,13 @@ import { keyspace } from '../../data/keyspace'
 import type { ReplicaState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { seatedArea } from '../events'
-import { type Arrangement, arrangementOf, type Claimed, type PerformanceToMove, type MoveTarget } from './reading'
+import {
+  type Arrangement,
+  arrangementOf,
+  type Claimed,
+  type MoveTarget,
+  type PerformanceToMove,
+} from './reading'
 import { drawnAs, isPlainBlock, type StandingChange, standingChange } from './standing'
 
 /** What happens to a place: it is unchanged, it is relabelled, or its holder has to move. */

@@ -3,10 +3,10 @@ import { put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { Versioned } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { type NotificationCause, freshForMs, isDue } from './cause'
+import { freshForMs, isDue, type NotificationCause } from './cause'
 import { forAll, type Tell } from './deliver'
 import { circularCauses, eventCauses } from './event-causes'
-import { type NotifiedCustomer, guestsOf, lastReseating, ordersFor } from './guests'
+import { guestsOf, lastReseating, type NotifiedCustomer, ordersFor } from './guests'
 import type { Subscribers } from './subscribers'
 import { placesLeft } from './subscriptions'
 
@@ -43,14 +43,21 @@ export function followEvents(
 ) {
   const told = new Set<string>()
 
-  const whoMayHear = async (event: Event, { news: { is } }: NotificationCause): Promise<NotifiedCustomer[]> => {
+  const whoMayHear = async (
+    event: Event,
+    { news: { is } }: NotificationCause,
+  ): Promise<NotifiedCustomer[]> => {
     const following = is === 'reseated' || is === 'circular' ? [] : [...subscribers.of(event.eventId)]
     if (is === 'sale-ends' && (following.length === 0 || placesLeft(replica.state, event.eventId) === 0))
       return []
     return guestsOf(connection, await ordersFor(connection, event), following)
   }
 
-  const announce = async ({ value: event, modRevision }: Versioned<Event>, cause: NotificationCause, nowMs: number) => {
+  const announce = async (
+    { value: event, modRevision }: Versioned<Event>,
+    cause: NotificationCause,
+    nowMs: number,
+  ) => {
     const key = keyspace.told.key(cause.id)
     const kv = await connection.get(key)
     const decoded = kv && keyspace.told.decode(kv.value)

@@ -88,7 +88,11 @@ async function vouchingShop(connection: Connection, user: User, causes: readonly
 }
 
 /** Notifies a customer once. @returns whether delivery is complete */
-export type Tell = (guest: NotifiedCustomer, cause: NotificationCause, compare?: readonly Compare[]) => Promise<boolean>
+export type Tell = (
+  guest: NotifiedCustomer,
+  cause: NotificationCause,
+  compare?: readonly Compare[],
+) => Promise<boolean>
 
 /**
  * A customer without a record has no inbox. Their email is stored under their first order, and serves as proof that they

@@ -63,7 +63,10 @@ export function createInboxes({
     const byId = new Map(all.map(entry => [entry.notificationId, entry]))
     const entries = [...byId.values()].slice(0, shownAtMost)
     const wording = language && wordingIn(replica.state, language)
-    const shown = ({ notificationId, value: { at, text, read, eventId, ...value } }: InboxEntry): Notification => {
+    const shown = ({
+      notificationId,
+      value: { at, text, read, eventId, ...value },
+    }: InboxEntry): Notification => {
       const news = newsShape.safeParse(value.news).data
       return {
         notificationId,

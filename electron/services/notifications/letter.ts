@@ -97,7 +97,11 @@ async function ordersAbout(
 }
 
 /** Whether a recipient without an order wants this notification. Staff opt in by providing an address. */
-async function hasAskedFor({ connection }: NotificationMailDependencies, { is, eventId }: NotificationContent, usernames: readonly string[]) {
+async function hasAskedFor(
+  { connection }: NotificationMailDependencies,
+  { is, eventId }: NotificationContent,
+  usernames: readonly string[],
+) {
   if (typeof eventId !== 'string') return true
   if (is === 'reseated' || is === 'circular') return false
   return (

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { isForGuests, type NotificationContent, news } from '#shared/notifications/news'
 import type { Op } from '../../cluster/etcd/model'
 import { mailKind } from '../mail'
-import { type NotificationCause, hourMs, minuteMs } from './cause'
+import { hourMs, minuteMs, type NotificationCause } from './cause'
 
 /** The email that goes with one or more notifications. */
 export const newsMail = mailKind('news', z.array(news))
@@ -24,10 +24,16 @@ function neededByMs({ news: told, lapsesMs }: NotificationCause): number {
   return Math.min(...starts.map(Date.parse)) + (isForGuests(told) && told.orderIds ? 0 : minuteMs)
 }
 
-type NotificationEnvelope = Pick<Parameters<typeof newsMail.queue>[0], 'to' | 'at' | 'orderId' | 'language' | 'shop'>
+type NotificationEnvelope = Pick<
+  Parameters<typeof newsMail.queue>[0],
+  'to' | 'at' | 'orderId' | 'language' | 'shop'
+>
 
 /** Queues one email for these causes, under the id of the first. */
-export function queueNews(causes: readonly [NotificationCause, ...NotificationCause[]], envelope: NotificationEnvelope): Op {
+export function queueNews(
+  causes: readonly [NotificationCause, ...NotificationCause[]],
+  envelope: NotificationEnvelope,
+): Op {
   const [{ id, news: first }] = causes
   const lapsesMs = Math.max(...causes.map(cause => Math.max(cause.lapsesMs, neededByMs(cause))))
   return (laterNews.includes(first.is) ? laterNewsMail : newsMail).queue({

@@ -29,7 +29,8 @@ const isToldWithCancellation = (order: Order, refund: Refund): boolean =>
 export function refundCauses(order: Order): TimedCause[] {
   const { orderId, number, currency } = order
   const refunds = order.refunds.filter(
-    refund => refund.amountMinor > 0 && !isToldWithCancellation(order, refund) && !paysOtherDate(order, refund),
+    refund =>
+      refund.amountMinor > 0 && !isToldWithCancellation(order, refund) && !paysOtherDate(order, refund),
   )
   return refunds.flatMap(first => {
     const isDue = first.status === 'due'

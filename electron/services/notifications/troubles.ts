@@ -5,7 +5,7 @@ import { mayCall, type Role } from '#shared/users/roles'
 import { type ReplicaState, settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { dayAt } from '../../terminal/venue-day'
-import { aheadMs, type NotificationCause, minuteMs } from './cause'
+import { aheadMs, minuteMs, type NotificationCause } from './cause'
 import { type Deliver, forAll } from './deliver'
 
 /** A current problem. */
@@ -17,7 +17,9 @@ export interface ProblemNotification extends Pick<NotificationCause, 'id' | 'new
 }
 
 /** The lowest role notified of each problem, and how long it must persist first, since most are fixed straight away. */
-const rules: Partial<Record<NotificationCause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>> = {
+const rules: Partial<
+  Record<NotificationCause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>
+> = {
   'paper-out': { role: 'cashier', afterMs: minuteMs },
   'till-offline': { role: 'cashier', afterMs: minuteMs },
   'shift-open': { role: 'manager', afterMs: 10 * minuteMs },
@@ -56,7 +58,11 @@ export interface PrinterMonitor {
 }
 
 /** The cause is identified by the first job that ran out of paper, even after a restart. */
-export function paperTroubles(paper: PrinterMonitor, terminalId: string, today: string): ProblemNotification[] {
+export function paperTroubles(
+  paper: PrinterMonitor,
+  terminalId: string,
+  today: string,
+): ProblemNotification[] {
   const { printer, jobs } = paper.desk.current
   if (printer.state !== 'out-of-paper') return []
   const stuck = jobs

@@ -4,7 +4,7 @@ import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
 import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
-import type { NotificationContent, NewsOf } from '#shared/notifications/news'
+import type { NewsOf, NotificationContent } from '#shared/notifications/news'
 import { depositedMinor } from '#shared/orders/deposits'
 import { dueFromAgency, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
@@ -26,7 +26,8 @@ export function whatToDo(
   const { guestMailText: text, newsText, format } = catalogues[language]
   const { state } = sources.replica
   /** If a shop took the payment, the shop must refund it. */
-  const isPaidAtShop = (order: Order) => order.payments.some(payment => hasKey(state, shopThatTook(order, payment)))
+  const isPaidAtShop = (order: Order) =>
+    order.payments.some(payment => hasKey(state, shopThatTook(order, payment)))
   const money = ({ currency }: Order, refunds: readonly Pick<Refund, 'amountMinor'>[]) =>
     format.formatMoney(sum(refunds.map(refund => refund.amountMinor)), currency)
   const ways = (order: Order, paid: readonly Refund[]) =>
@@ -110,7 +111,8 @@ export function whatToDo(
     const hasReturned = order.status === 'void' || refunds.some(refund => refund.lines.length > 0)
     const donations = (order.goods ?? [])
       .filter(
-        ({ kind, returnedIn }) => kind === 'donation' && refunds.some(refund => refund.operationId === returnedIn),
+        ({ kind, returnedIn }) =>
+          kind === 'donation' && refunds.some(refund => refund.operationId === returnedIn),
       )
       .map(({ priceMinor }) => ({ amountMinor: priceMinor }))
     const facts = [

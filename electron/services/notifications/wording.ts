@@ -1,7 +1,7 @@
 import { knownLanguage, type Language } from '#shared/base/language'
 import { languageFor, namesIn } from '#shared/base/venue-languages'
 import { catalogues } from '#shared/languages/all'
-import type { NotificationContent, NewsOf } from '#shared/notifications/news'
+import type { NewsOf, NotificationContent } from '#shared/notifications/news'
 import { keyspace } from '../../data/keyspace'
 import { keptOf, type ReplicaState, settingOf, venueOf } from '../../data/replica'
 

@@ -53,10 +53,14 @@ export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, orig
   return [...replica.state.inventories.values()]
     .flatMap(inventory => (inventory.event ? [{ inventory, event: inventory.event.value }] : []))
     .filter(({ event }) => productionOf(event) === productionOf(original) || event.name === original.name)
-    .filter(({ event }) => (hadNoPlace || event.eventId !== original.eventId) && event.currency === original.currency)
+    .filter(
+      ({ event }) =>
+        (hadNoPlace || event.eventId !== original.eventId) && event.currency === original.currency,
+    )
     .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())
     .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
     .sort(
-      (one, other) => Number(other.event.eventId === original.eventId) - Number(one.event.eventId === original.eventId),
+      (one, other) =>
+        Number(other.event.eventId === original.eventId) - Number(one.event.eventId === original.eventId),
     )
 }

@@ -71,7 +71,10 @@ function readStrayEntries(reading: DoorEntryDependencies): Promise<Entered[]> {
   return entriesUnder(reading, prefixes)
 }
 
-async function entriesUnder({ connection }: DoorEntryDependencies, prefixes: readonly string[]): Promise<Entered[]> {
+async function entriesUnder(
+  { connection }: DoorEntryDependencies,
+  prefixes: readonly string[],
+): Promise<Entered[]> {
   if (prefixes.length === 0) return []
   const { results } = await connection.txn({
     compare: [],
@@ -94,7 +97,10 @@ export async function cameOf(reading: DoorEntryDependencies, { order, lines }: E
 }
 
 /** The tickets used for entry, even to a different performance, including those refunded afterwards. */
-export async function usedTickets(reading: DoorEntryDependencies, order: Order): Promise<NonNullable<OrderView['used']>> {
+export async function usedTickets(
+  reading: DoorEntryDependencies,
+  order: Order,
+): Promise<NonNullable<OrderView['used']>> {
   const [entries, strays] = await Promise.all([readEntries(reading, order), readStrayEntries(reading)])
   if (entries.length + strays.length === 0) return []
   return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }, n) => {

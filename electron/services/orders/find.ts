@@ -222,7 +222,11 @@ async function rowsOf(
   )
 }
 
-async function byBuyer(options: FindOptions, people: readonly string[], only?: Narrowing): Promise<OrderCandidates> {
+async function byBuyer(
+  options: FindOptions,
+  people: readonly string[],
+  only?: Narrowing,
+): Promise<OrderCandidates> {
   const usernames = (await Promise.all(people.map(options.buyers.usernamesOf))).flat()
   const { orderIds, isIncomplete } = await boughtBy(options, usernames, only)
   const candidates = orderIds.map((id): Candidate => ({ orderKey: keyspace.order.key(id), matched: 'buyer' }))

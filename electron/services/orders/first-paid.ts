@@ -10,7 +10,9 @@ import { orderIn, orderKey } from './read'
  * only carries the money over, so that card is replaced by the earlier order's payments.
  */
 export async function asFirstPaid(connection: Connection, order: Order): Promise<Order> {
-  const payments = await Promise.all(order.payments.map(payment => paymentsBehind(connection, order, payment)))
+  const payments = await Promise.all(
+    order.payments.map(payment => paymentsBehind(connection, order, payment)),
+  )
   return { ...order, payments: payments.flat() }
 }
 

@@ -6,7 +6,7 @@ export { followSteps } from './changed-lately'
 export { collectCode, ensureCollectSecret } from './collect-code'
 export { cameOf, type Entered, readEarlierEntries, readEntries, strayCodeId, strayTicketId } from './entries'
 export { asFirstPaid } from './first-paid'
-export { manualTicketOrderIds, orderIdsOf, orderIdsToRefund, type EventParty } from './of-event'
+export { type EventParty, manualTicketOrderIds, orderIdsOf, orderIdsToRefund } from './of-event'
 export { ordersWithOldCode } from './old-codes'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillAuditChain } from './past-sales'
 export {

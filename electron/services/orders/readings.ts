@@ -54,7 +54,10 @@ export function readingsOf(text: string): ParsedOrderQuery[] {
 }
 
 /** Whether a text contains this number and its till, in any spelling. */
-export const mentions = (text: string, { kind, n, terminal = '' }: ParsedOrderQuery & { by: 'number' }): boolean =>
+export const mentions = (
+  text: string,
+  { kind, n, terminal = '' }: ParsedOrderQuery & { by: 'number' },
+): boolean =>
   (text.match(/[a-z]+\d+[-–][ri]?\d+/gi) ?? [])
     .flatMap(readingsOf)
     .some(

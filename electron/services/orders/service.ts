@@ -19,7 +19,11 @@ export interface Orders {
 }
 
 /** A hosted terminal has no `customers` service. */
-const nobody: BuyerDirectory = { find: async () => [], named: async () => new Map(), usernamesOf: async one => [one] }
+const nobody: BuyerDirectory = {
+  find: async () => [],
+  named: async () => new Map(),
+  usernamesOf: async one => [one],
+}
 
 export function createOrders(terminal: Omit<TerminalParts, 'auditLog'>): Orders {
   const buyers = { ...nobody }

@@ -24,7 +24,10 @@ export async function readRecords(parts: OfflinePackDependencies, eventId: strin
 }
 export type OfflinePackRecords = Awaited<ReturnType<typeof readRecords>>
 
-function gathered(parts: OfflinePackDependencies, { eventId, division, parties, entered }: OfflinePackRecords) {
+function gathered(
+  parts: OfflinePackDependencies,
+  { eventId, division, parties, entered }: OfflinePackRecords,
+) {
   const used = new Set(entered.map(({ blank: manualTicket }) => manualTicket))
   const doubleSales = entered.filter(({ state }) => state === 'clash')
   const { event, inventory } = performanceOf(parts, eventId)

@@ -7,7 +7,10 @@ const radix = 36
 
 export const isFree = (area: AreaState, slot: number): boolean => shownState(area, slot) === slotState.free
 
-export async function readDivision({ connection }: OfflinePackDependencies, eventId: string): Promise<Division | undefined> {
+export async function readDivision(
+  { connection }: OfflinePackDependencies,
+  eventId: string,
+): Promise<Division | undefined> {
   const kv = await connection.get(keyspace.pack.key(eventId))
   return kv && keyspace.pack.read(kv)
 }

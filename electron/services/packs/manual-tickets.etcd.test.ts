@@ -224,7 +224,8 @@ it('owes refunds for a cancelled performance’s manual tickets, including a dou
 it('allows correcting a manual ticket for a cancelled performance until it has been refunded', async () => {
   const { page } = till
   const step = ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() })
-  const owed = async () => (await page.cancelling.concerned({ eventId })).parties.flatMap(party => party.money)
+  const owed = async () =>
+    (await page.cancelling.concerned({ eventId })).parties.flatMap(party => party.money)
   const seated = await enterManualTicket(page, 101, 'A 1', 'card')
   await page.events.cancel({ eventId })
   await expect.poll(owed).toMatchObject([{ state: 'due' }])

@@ -99,7 +99,10 @@ export function createManualTickets(parts: OfflinePackDependencies) {
   }
 
   /** A manual ticket that was voided for correction is still the same physical ticket. */
-  async function correctedStartOf({ eventId, blank: manualTicket }: ManualTicketInput): Promise<string | undefined> {
+  async function correctedStartOf({
+    eventId,
+    blank: manualTicket,
+  }: ManualTicketInput): Promise<string | undefined> {
     const kv = await connection.get(keyspace.blank.key(eventId, String(manualTicket)))
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
     const voidedAt = before?.status === 'void' ? before.steps?.at(-1)?.at : undefined
@@ -108,7 +111,10 @@ export function createManualTickets(parts: OfflinePackDependencies) {
   }
 
   /** Only a void frees a manual ticket's number, because a refunded ticket was actually sold. */
-  async function mark({ eventId, blank: manualTicket, orderId, choice }: ManualTicketInput, line: TicketLine) {
+  async function mark(
+    { eventId, blank: manualTicket, orderId, choice }: ManualTicketInput,
+    line: TicketLine,
+  ) {
     const key = keyspace.blank.key(eventId, String(manualTicket))
     const [kv, claimKv] = await Promise.all([connection.get(key), connection.get(claimKey(line))])
     const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))

@@ -8,10 +8,17 @@ import type { PrintService } from '../paper'
 import type { SellingService } from '../selling'
 import type { SettingsService } from '../settings'
 
-export type OfflinePackServices = { computer: Computer; settings: SettingsService; orders: Orders; selling: SellingService; paper: PrintService }
+export type OfflinePackServices = {
+  computer: Computer
+  settings: SettingsService
+  orders: Orders
+  selling: SellingService
+  paper: PrintService
+}
 export type OfflinePackDependencies = Terminal & OfflinePackServices
 
-export const rulesOf = ({ replica }: OfflinePackDependencies): OfflinePackRules => settingOf(replica.state, 'packs') ?? usualPackRules
+export const rulesOf = ({ replica }: OfflinePackDependencies): OfflinePackRules =>
+  settingOf(replica.state, 'packs') ?? usualPackRules
 
 export const tillName = ({ replica }: OfflinePackDependencies, terminalId: string): string =>
   replica.state.terminals.get(terminalId)?.name || terminalId

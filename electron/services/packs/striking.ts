@@ -6,7 +6,10 @@ import type { OfflinePackDependencies } from './parts'
 const pause = { leastMs: 1_000, mostMs: 5_000 }
 
 /** Rewrites a pack soon after its seats change, so that it does not offer seats sold just before an outage. */
-export function strikeSoldSeats(parts: OfflinePackDependencies, rewrite: (eventId: string) => Promise<void>): BackgroundJob {
+export function strikeSoldSeats(
+  parts: OfflinePackDependencies,
+  rewrite: (eventId: string) => Promise<void>,
+): BackgroundJob {
   const { replica, clock } = parts
   const changed = new Set<string>()
   let pauseMs = pause.leastMs

@@ -4,7 +4,7 @@ import type { InstalledPrinter } from '#shared/paper/system-printer'
 import type { TillPrinters } from '#shared/paper/till-printers'
 import type { Log } from '../../platform/logging/log'
 import { platform } from '../../platform/os'
-import type { Outlet, PrintItem, PrintHooks } from './printable'
+import type { Outlet, PrintHooks, PrintItem } from './printable'
 import { createPrinter, type Printer, PrinterFailure } from './printer'
 import { rollBytes } from './roll/papers'
 import { needsModel, widthOf } from './roll/width'
@@ -101,7 +101,12 @@ export function attachPrinters(options: {
   }
 
   /** Prints some of a job's pieces; `from` is the number of pieces before them. */
-  async function printOn(outlet: AttachedPrinter, pieces: readonly PrintItem[], from: number, hooks: PrintHooks) {
+  async function printOn(
+    outlet: AttachedPrinter,
+    pieces: readonly PrintItem[],
+    from: number,
+    hooks: PrintHooks,
+  ) {
     const dropped = new AbortController()
     running = { key: outlet.key, dropped }
     try {

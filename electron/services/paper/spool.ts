@@ -1,6 +1,6 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { DrawerOutcome, PrintJobStatus, PrinterView } from '#shared/paper/contract'
+import type { DrawerOutcome, PrinterView, PrintJobStatus } from '#shared/paper/contract'
 import type { TillPrinters } from '#shared/paper/till-printers'
 import { type Clock, instantOf } from '../../platform/clock'
 import type { Log } from '../../platform/logging/log'
@@ -8,7 +8,7 @@ import { attachPrinters } from './attached'
 import { nameOf } from './drawer-job'
 import { isDone, type JobRecord, type PrintJournal, piecesOf, type StoredJob } from './journal'
 import { latestOf } from './latest-order'
-import type { PrintItem, Printable } from './printable'
+import type { Printable, PrintItem } from './printable'
 import { PrinterFailure } from './printer'
 import type { SystemPrinters } from './system/host'
 
@@ -272,7 +272,11 @@ export function createSpool(options: {
   }
 }
 
-function viewOf(record: JobRecord, state: PrintJobStatus['state'], problem: PrintJobStatus['problem']): PrintJobStatus {
+function viewOf(
+  record: JobRecord,
+  state: PrintJobStatus['state'],
+  problem: PrintJobStatus['problem'],
+): PrintJobStatus {
   const { job, sent, printed } = record
   const { jobId, orderId, number, at, receipt, places, gifts, drawer } = job
   return {

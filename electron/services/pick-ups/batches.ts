@@ -7,7 +7,7 @@ import { keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
-import { mayBeListed, type CollectionDependencies, stateOf, statusesOf, ticketsHash } from './status'
+import { type CollectionDependencies, mayBeListed, stateOf, statusesOf, ticketsHash } from './status'
 
 interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document' | 'markPrinted'> {
   isPrinting(eventId: string): boolean

@@ -11,7 +11,9 @@ import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envel
 import { type CollectionDependencies, stateOf, ticketsHash } from './status'
 
 /** The cashier's actions on a single collection. */
-export function createDesk(parts: CollectionDependencies): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {
+export function createDesk(
+  parts: CollectionDependencies,
+): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {
   const { connection, replica, clock, paper } = parts
 
   async function paidOrder(orderId: string) {

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
 import { type CollectionEnvelope, keyspace } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
-import { type RecordChange, editRecord } from '../../terminal/edit-record'
+import { editRecord, type RecordChange } from '../../terminal/edit-record'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { handOut } from '../audience'
 import { type CollectionDependencies, ticketsHash } from './status'
@@ -10,18 +10,28 @@ export const editEnvelope = (
   parts: CollectionDependencies,
   by: Actor,
   { orderId, number }: Order,
-  change: (now: CollectionEnvelope) => RecordChange<CollectionEnvelope> | Promise<RecordChange<CollectionEnvelope>>,
+  change: (
+    now: CollectionEnvelope,
+  ) => RecordChange<CollectionEnvelope> | Promise<RecordChange<CollectionEnvelope>>,
 ): Promise<CollectionEnvelope> =>
   editRecord(parts, { kind: keyspace.envelope, key: keyspace.envelope.key(orderId), by, what: number }, now =>
     change(now ?? { orderId }),
   )
 
 /** Sets fields that need no audit record. */
-export const noteOnEnvelope = (parts: CollectionDependencies, by: Actor, order: Order, fields: Partial<CollectionEnvelope>) =>
-  editEnvelope(parts, by, order, now => ({ value: { ...now, ...fields }, unrecorded: true }))
+export const noteOnEnvelope = (
+  parts: CollectionDependencies,
+  by: Actor,
+  order: Order,
+  fields: Partial<CollectionEnvelope>,
+) => editEnvelope(parts, by, order, now => ({ value: { ...now, ...fields }, unrecorded: true }))
 
 /** Once an order's tickets are printed, the kiosk will not print them again and its shop cannot refund it. */
-export async function closeToOutsiders(parts: CollectionDependencies, by: Actor, order: Order): Promise<void> {
+export async function closeToOutsiders(
+  parts: CollectionDependencies,
+  by: Actor,
+  order: Order,
+): Promise<void> {
   if (isPaidUnattended(parts.replica.state, order)) await handOut(parts, by, order)
 }
 

@@ -6,7 +6,7 @@ import { keyspace } from '../../data/keyspace'
 import type { Touched } from '../../data/replica'
 import { readingAgain } from '../../terminal/read-again'
 import { orderIdIn, orderKey, readOrders } from '../orders'
-import { mayBeListed, type CollectionDependencies, statusesOf } from './status'
+import { type CollectionDependencies, mayBeListed, statusesOf } from './status'
 
 /** The keys that a row depends on, in addition to the order. */
 const kinds = [

@@ -8,13 +8,20 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { Collection } from '#shared/pick-ups/pick-up'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { readKeys } from '../../cluster/etcd/read-keys'
-import { claimKey, type CollectionEnvelope, keyspace } from '../../data/keyspace'
+import { type CollectionEnvelope, claimKey, keyspace } from '../../data/keyspace'
 import { withEventsNow } from '../../data/replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
 import { wouldStayHeld } from '../house-seats'
-import { cameOf, type Entered, type Orders, type EventParty, readEarlierEntries, readEntries } from '../orders'
+import {
+  cameOf,
+  type Entered,
+  type EventParty,
+  type Orders,
+  readEarlierEntries,
+  readEntries,
+} from '../orders'
 import type { PrintService } from '../paper'
 import { isHere, waitingListAt } from '../selling'
 
@@ -69,7 +76,11 @@ export async function stateOf(
   return envelope.printed === ticketsHash(parts, order) ? 'printed' : 'outdated'
 }
 
-async function wasLeft(parts: CollectionDependencies, order: Order, envelope: CollectionEnvelope | undefined): Promise<boolean> {
+async function wasLeft(
+  parts: CollectionDependencies,
+  order: Order,
+  envelope: CollectionEnvelope | undefined,
+): Promise<boolean> {
   if (envelope?.printed !== undefined || envelope?.leftAt || order.isForCollection) return true
   return (
     isPaidUnattended(parts.replica.state, order) &&
@@ -94,7 +105,10 @@ const wasReprinted = (order: Order, since = ''): boolean =>
   (order.steps ?? []).some(({ action, at }) => isAction(action, 'reprint') && at > since)
 
 /** An email sent before the payment contained only the reservation. */
-async function wasMailed({ connection }: CollectionDependencies, { orderId, settledAt = '' }: Order): Promise<boolean> {
+async function wasMailed(
+  { connection }: CollectionDependencies,
+  { orderId, settledAt = '' }: Order,
+): Promise<boolean> {
   return (await allUnder(connection, keyspace.mail.prefix(orderId))).some(kv => {
     const mail = keyspace.mail.decode(kv.value)
     return (

@@ -10,13 +10,12 @@ import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { EventInventory } from '../../data/replica'
 import { placeAt, type ReplicaState } from '../../data/replica'
+import type { Actor } from '../../terminal/audit-log'
 import { found } from '../../terminal/edit-record'
 import { isUnanswered } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
 import { outcomeOf, readOrders } from '../orders'
 import type { Unattended } from '../selling'
-import { type Actor } from '../../terminal/audit-log'
-
 
 export interface QuotaOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
   unattended(): Promise<Unattended>

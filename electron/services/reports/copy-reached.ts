@@ -5,7 +5,11 @@ import type { Warehouse } from '../../data/warehouse'
 type WarehouseProgress = Pick<Warehouse, 'state' | 'changed'>
 
 /** Opens the reporting copy, and resolves when it has reached `revision`. @throws Refusal `REPORTS_NOT_READY` if it fails */
-export async function copyReached(warehouse: WarehouseProgress, revision: number, signal?: AbortSignal): Promise<void> {
+export async function copyReached(
+  warehouse: WarehouseProgress,
+  revision: number,
+  signal?: AbortSignal,
+): Promise<void> {
   for (;;) {
     signal?.throwIfAborted()
     const copy = warehouse.state()

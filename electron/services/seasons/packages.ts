@@ -10,7 +10,7 @@ import type { ReplicaState } from '../../data/replica'
 import { settingOf } from '../../data/replica'
 import { editRecord } from '../../terminal/edit-record'
 import { nightOf, singlePrice, typeNamed } from './nights'
-import { type SeasonDependencies, packageOf, packagesIn } from './parts'
+import { packageOf, packagesIn, type SeasonDependencies } from './parts'
 import { ownersOf, subscribersOf } from './subscribers'
 
 /** The venue's packages. */

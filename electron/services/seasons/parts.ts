@@ -5,7 +5,8 @@ import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import type { SellingService } from '../selling'
 
-export interface SeasonDependencies extends Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'> {
+export interface SeasonDependencies
+  extends Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId' | 'log'> {
   selling: SellingService
 }
 

@@ -5,11 +5,18 @@ import type { NotRenewed, Renewed } from '#shared/seasons/contract'
 import { type Package, packageLimits } from '#shared/seasons/package'
 import { settingOf } from '../../data/replica'
 import { venueClockMs } from '../../terminal/venue-clock'
-import { type SeasonNight, nightsOf, typeNamed } from './nights'
-import { type RenewalOffer, offerTo } from './offer'
-import { type SeasonDependencies, packageOf } from './parts'
+import { nightsOf, type SeasonNight, typeNamed } from './nights'
+import { offerTo, type RenewalOffer } from './offer'
+import { packageOf, type SeasonDependencies } from './parts'
 import { fewestNights, freeNights } from './seating'
-import { asRenewed, type HeldSeasonTicket, type SeasonTicketOwner, ownersOf, renewableOf, seatsOf } from './subscribers'
+import {
+  asRenewed,
+  type HeldSeasonTicket,
+  ownersOf,
+  renewableOf,
+  type SeasonTicketOwner,
+  seatsOf,
+} from './subscribers'
 import { oddNightsOf, type SeasonAttendee, type SeasonTicket, ticketsFor } from './tickets'
 
 /** The people affected by a renewal. Building the plan writes nothing. */
@@ -25,7 +32,8 @@ export interface RenewalPlan {
   outcome: Renewed
 }
 
-export const nowMs = ({ replica, clock }: SeasonDependencies) => venueClockMs(replica.state.presences, clock.now())
+export const nowMs = ({ replica, clock }: SeasonDependencies) =>
+  venueClockMs(replica.state.presences, clock.now())
 
 /** @throws Refusal `SEASON_REFUSED` unless the package has fixed dates and follows another */
 export async function planOf(parts: SeasonDependencies, packageId: string): Promise<RenewalPlan> {
@@ -107,14 +115,23 @@ export async function foresee(parts: SeasonDependencies, packageId: string): Pro
 export const stillWanted = (owner: SeasonTicketOwner, offer: RenewalOffer) =>
   renewableOf(owner).filter(held => offer.of(held) !== 'made')
 
-export function noteHeld({ outcome }: RenewalPlan, owner: Renewed['moved'][number], tickets: SeasonTicket[]): void {
+export function noteHeld(
+  { outcome }: RenewalPlan,
+  owner: Renewed['moved'][number],
+  tickets: SeasonTicket[],
+): void {
   outcome.owners++
   outcome.held += tickets.length
   if (tickets.some(ticket => oddNightsOf(ticket).length > 0)) outcome.moved.push(owner)
 }
 
 /** Reports the seats that could not be renewed even individually, or all of them if there are none. */
-export function noteRefused(parts: SeasonDependencies, plan: RenewalPlan, owner: SeasonTicketOwner, why: NotRenewed['why']): void {
+export function noteRefused(
+  parts: SeasonDependencies,
+  plan: RenewalPlan,
+  owner: SeasonTicketOwner,
+  why: NotRenewed['why'],
+): void {
   const all = renewableOf(owner)
   const faulty = all.filter(held => tryOut(plan, nightsNow(parts, plan.pack), [held]) === why)
   const seats = seatsOf(faulty.length > 0 ? faulty : all)
@@ -135,7 +152,11 @@ export function partiesOf(nights: RenewalNights, held: readonly { usual: TicketL
 }
 
 /** The new season tickets for `held`, or the reason why there are none. */
-function tryOut({ pack, spared }: RenewalPlan, nights: RenewalNights, held: readonly { usual: TicketLine }[]) {
+function tryOut(
+  { pack, spared }: RenewalPlan,
+  nights: RenewalNights,
+  held: readonly { usual: TicketLine }[],
+) {
   try {
     return partiesOf(nights, held).flatMap(people => ticketsFor(pack, nights, people, spared))
   } catch (error) {

@@ -56,7 +56,9 @@ it('reserves last season’s seats for their owners, and puts seats not paid for
   expect(await renew()).toMatchObject({ held: 0, extended: 3 })
   const orderOf = async (name: string) => {
     const { subscribers } = await staff.seasons.subscribers({ packageId: 'next' })
-    return staff.orders.get({ orderId: subscribers.find(subscriber => subscriber.name === name)?.orderId ?? '' })
+    return staff.orders.get({
+      orderId: subscribers.find(subscriber => subscriber.name === name)?.orderId ?? '',
+    })
   }
   const [ada, ben] = [await orderOf('ada'), await orderOf('ben')]
   expect(
@@ -128,7 +130,9 @@ it('keeps a subscriber’s own seat and the counts through a cancelled date, an 
 
   const read = () => staff.seasons.subscribers({ packageId: 'next' })
   const ada = async () => (await read()).subscribers.find(subscriber => subscriber.name === 'ada')
-  expect((await read()).subscribers.find(subscriber => subscriber.name === 'dan')).toMatchObject({ seatsOf: 'daniel' })
+  expect((await read()).subscribers.find(subscriber => subscriber.name === 'dan')).toMatchObject({
+    seatsOf: 'daniel',
+  })
   const order = () => ada().then(subscriber => staff.orders.get({ orderId: subscriber?.orderId ?? '' }))
   await staff.events.cancel({ eventId: 'next-2' })
   await expect.poll(async () => (await order()).lines.length).toBe(2)
@@ -152,7 +156,9 @@ it('lists owners who have already bought fewer seats, and shows the seat that a 
     { name: 'carl', why: 'bought' },
   ])
   const ada = async () =>
-    (await staff.seasons.subscribers({ packageId: 'next' })).subscribers.filter(subscriber => subscriber.name === 'ada')
+    (await staff.seasons.subscribers({ packageId: 'next' })).subscribers.filter(
+      subscriber => subscriber.name === 'ada',
+    )
   const order = await staff.orders.get({ orderId: (await ada())[0]?.orderId ?? '' })
   const without = next.map(eventId => ({ eventId, areaId: 'stalls', slot: 0 }))
   await staff.orders.changeReservation({ ...stepOn(order), without })

@@ -14,16 +14,16 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { sendOrders } from '../mail'
 import type { Approved } from '../selling'
 import { offerTo } from './offer'
-import { type SeasonDependencies, packagesIn } from './parts'
+import { packagesIn, type SeasonDependencies } from './parts'
 import {
   foresee,
   nightsNow,
   noteHeld,
   noteRefused,
   nowMs,
-  type RenewalPlan,
   partiesOf,
   planOf,
+  type RenewalPlan,
   reasonOf,
   stillWanted,
 } from './renewal-plan'

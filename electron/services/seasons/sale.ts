@@ -5,9 +5,9 @@ import type { SeasonRequest } from '#shared/seasons/contract'
 import { venueClockMs } from '../../terminal/venue-clock'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
-import { type SeasonDependencies, packageOf } from './parts'
+import { packageOf, type SeasonDependencies } from './parts'
 import { mapOf, ownSeats } from './seating'
-import { asHold, type SeasonAttendee, proposalOf, ticketsFor } from './tickets'
+import { asHold, proposalOf, type SeasonAttendee, ticketsFor } from './tickets'
 
 /** Sells a package at the counter. Once it is in a basket, it is a sale like any other. */
 export function createSale({
@@ -31,7 +31,8 @@ export function createSale({
     const isStanding = !at && zone !== undefined && typeNamed(first, zone)?.sells.by === 'area'
     const seats = isStanding ? [] : ownSeats(pack, nights, request)
     const people = priceTypes.map(
-      (priceType, n): SeasonAttendee => (seats[n] ? { priceType, own: seats[n] } : { priceType, zone: zone ?? '' }),
+      (priceType, n): SeasonAttendee =>
+        seats[n] ? { priceType, own: seats[n] } : { priceType, zone: zone ?? '' },
     )
     return { pack, tickets: ticketsFor(pack, nights, people) }
   }

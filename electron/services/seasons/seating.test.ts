@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { SeasonNight, NightSeat } from './nights'
+import type { NightSeat, SeasonNight } from './nights'
 import { seatsOn } from './seating'
 
 /** Rows A and B are the expensive zone, C and D the cheap one. */

@@ -3,7 +3,7 @@ import { isSameName } from '#shared/events/venue-lists'
 import { type SeasonRequest, seatStates } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
 import { bestGroups } from '#shared/selling/best-available'
-import type { SeasonNight, NightSeat } from './nights'
+import type { NightSeat, SeasonNight } from './nights'
 
 /* Chooses the seats for a package. The choice is only a proposal until the hold's transaction commits. */
 
@@ -13,7 +13,9 @@ type SeasonNights = readonly [SeasonNight, ...SeasonNight[]]
 const rowWeight = 1.5
 
 export const priceIn = ({ prices }: Package, zone: string | undefined, priceType?: string) =>
-  prices.find(price => isSameName(price.zone, zone ?? '') && price.priceType === (priceType ?? price.priceType))
+  prices.find(
+    price => isSameName(price.zone, zone ?? '') && price.priceType === (priceType ?? price.priceType),
+  )
 
 const isFreeOn = (night: SeasonNight, { name }: NightSeat) => {
   const seat = night.seat(name)

@@ -12,7 +12,7 @@ import { buyerNamed } from '../customers'
 import { hasBounced } from '../mail'
 import { orderIdsOf, readOrders } from '../orders'
 import { offerTo } from './offer'
-import { type SeasonDependencies, packagesIn } from './parts'
+import { packagesIn, type SeasonDependencies } from './parts'
 
 /** One person's season ticket in an order. `usual` is a ticket for their usual seat. */
 export interface HeldSeasonTicket {
@@ -74,7 +74,10 @@ async function ownersIn(
  * Last season's owners, with each renewed season ticket assigned to the owner of its renewal. This keeps the two seasons
  * matched after an erasure or an undone merge.
  */
-export function asRenewed(before: readonly SeasonTicketOwner[], now: readonly SeasonTicketOwner[]): SeasonTicketOwner[] {
+export function asRenewed(
+  before: readonly SeasonTicketOwner[],
+  now: readonly SeasonTicketOwner[],
+): SeasonTicketOwner[] {
   const renewing = new Map(now.flatMap(owner => owner.held.map(({ usual }) => [usual.season?.renews, owner])))
   const owners = new Map<string, SeasonTicketOwner>()
   for (const first of before)
@@ -82,7 +85,10 @@ export function asRenewed(before: readonly SeasonTicketOwner[], now: readonly Se
       const owner = renewing.get(held.usual.season?.holderId ?? '') ?? first
       owners.set(owner.key, { ...owner, held: [held, ...(owners.get(owner.key)?.held ?? [])] })
     }
-  return [...owners.values()].map(owner => ({ ...owner, held: owner.held.toReversed() as SeasonTicketOwner['held'] }))
+  return [...owners.values()].map(owner => ({
+    ...owner,
+    held: owner.held.toReversed() as SeasonTicketOwner['held'],
+  }))
 }
 
 const paidOf = (owner: SeasonTicketOwner | undefined): HeldSeasonTicket[] =>
@@ -95,7 +101,8 @@ export const renewableOf = (owner: SeasonTicketOwner | undefined): HeldSeasonTic
 
 const seatText = ({ areaName, placeLabel }: TicketLine) => [...new Set([areaName, placeLabel])].join(', ')
 
-export const seatsOf = (held: readonly HeldSeasonTicket[]): string[] => held.map(({ usual }) => seatText(usual))
+export const seatsOf = (held: readonly HeldSeasonTicket[]): string[] =>
+  held.map(({ usual }) => seatText(usual))
 
 const packageBefore = ({ replica }: SeasonDependencies, pack: Package | undefined) =>
   packagesIn(replica.state).find(({ packageId }) => packageId === pack?.follows)
@@ -158,7 +165,11 @@ function datesLacking(
 ): string[] {
   const everHad = ({ order: { lines, exchanges = [], cancelled = [] }, usual }: HeldSeasonTicket) =>
     seasonTicketOf(
-      [...lines, ...exchanges.flatMap(exchange => exchange.from), ...cancelled.flatMap(cancellation => cancellation.lines)],
+      [
+        ...lines,
+        ...exchanges.flatMap(exchange => exchange.from),
+        ...cancelled.flatMap(cancellation => cancellation.lines),
+      ],
       usual,
     )
   return (choose ? [] : eventIds).filter(eventId => {

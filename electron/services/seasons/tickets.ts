@@ -9,7 +9,7 @@ import type { SeasonProposal } from '#shared/seasons/contract'
 import { type Package, type PackagePrice, packageLimits } from '#shared/seasons/package'
 import { sharesOf } from '#shared/seasons/shares'
 import type { PlaceSelection } from '#shared/selling/contract'
-import { type SeasonNight, type NightSeat, singlePrice, typeNamed } from './nights'
+import { type NightSeat, type SeasonNight, singlePrice, typeNamed } from './nights'
 import { noPrice, priceIn, seatsOn } from './seating'
 
 /** One person's season ticket, before it is held. A standing place has no seat. */

@@ -130,57 +130,60 @@ it('refuses to hold, sell directly or block a slot outside the area', async () =
 it.each([
   ['ahead', hourMs],
   ['behind', -hourMs],
-])('a till whose clock is an hour %s sells the same tickets as the others, for just as long', async (_, aheadMs) => {
-  const clock = { ...systemClock, now: () => Date.now() + aheadMs }
-  await using off = await venue.start('T03', { clock, holdTtlMs: 60_000 })
-  const leaseId = await venue.keys.leases.grant(60)
-  const beat = (terminalId: string, ms: number) =>
-    put(
-      keyspace.presence.key(terminalId),
-      keyspace.presence.encode({
-        terminalId,
-        folder: 'x',
-        beat: 1,
-        clock: new Date(Date.now() + ms).toISOString(),
-      }),
-      { leaseId },
-    )
-  const kv = await venue.keys.get(keyspace.event.key(eventId))
-  const event = kv && keyspace.event.read(kv)
-  if (!event) throw new Error('no event')
-  /** On sale from half an hour ago until half an hour from now. */
-  const instant = (ms: number) => new Date(Date.now() + ms).toISOString()
-  const changed = { ...event, salesFrom: instant(-hourMs / 2), salesUntil: instant(hourMs / 2) }
-  await venue.keys.txn({
-    compare: [],
-    success: [
-      ...[beat('T01', 0), beat('T02', 0), beat('T03', aheadMs)],
-      put(keyspace.event.key(eventId), keyspace.event.encode(changed)),
-    ],
-  })
-  for (const till of [off, north]) await till.caughtUp()
+])(
+  'a till whose clock is an hour %s sells the same tickets as the others, for just as long',
+  async (_, aheadMs) => {
+    const clock = { ...systemClock, now: () => Date.now() + aheadMs }
+    await using off = await venue.start('T03', { clock, holdTtlMs: 60_000 })
+    const leaseId = await venue.keys.leases.grant(60)
+    const beat = (terminalId: string, ms: number) =>
+      put(
+        keyspace.presence.key(terminalId),
+        keyspace.presence.encode({
+          terminalId,
+          folder: 'x',
+          beat: 1,
+          clock: new Date(Date.now() + ms).toISOString(),
+        }),
+        { leaseId },
+      )
+    const kv = await venue.keys.get(keyspace.event.key(eventId))
+    const event = kv && keyspace.event.read(kv)
+    if (!event) throw new Error('no event')
+    /** On sale from half an hour ago until half an hour from now. */
+    const instant = (ms: number) => new Date(Date.now() + ms).toISOString()
+    const changed = { ...event, salesFrom: instant(-hourMs / 2), salesUntil: instant(hourMs / 2) }
+    await venue.keys.txn({
+      compare: [],
+      success: [
+        ...[beat('T01', 0), beat('T02', 0), beat('T03', aheadMs)],
+        put(keyspace.event.key(eventId), keyspace.event.encode(changed)),
+      ],
+    })
+    for (const till of [off, north]) await till.caughtUp()
 
-  const sale = await held(off, 0)
-  const basket = await off.selling.hold(off.seller, { ...sale, wanted: seats(1) })
-  expect(off.selling.view(basket).deadlineInMs).toBeGreaterThan(50_000)
-  const taken = north.selling.hold(north.seller, { ...newSale(), wanted: seats(0) })
-  expect(await refusalOf(taken)).toMatchObject({ code: 'SEAT_TAKEN' })
-  await off.selling.commit(off.seller, { ...sale, payments: cash(80_00) })
-  const other = await sold(north, 2)
-  // Every till agrees on how long ago the sale was.
-  const takenBack = (till: TestTerminal, { orderId }: { orderId: string }) =>
-    till.selling.void(till.seller, { orderId, operationId: newId() })
-  expect(await takenBack(north, sale)).toMatchObject({ status: 'void' })
-  expect(await takenBack(off, other)).toMatchObject({ status: 'void' })
+    const sale = await held(off, 0)
+    const basket = await off.selling.hold(off.seller, { ...sale, wanted: seats(1) })
+    expect(off.selling.view(basket).deadlineInMs).toBeGreaterThan(50_000)
+    const taken = north.selling.hold(north.seller, { ...newSale(), wanted: seats(0) })
+    expect(await refusalOf(taken)).toMatchObject({ code: 'SEAT_TAKEN' })
+    await off.selling.commit(off.seller, { ...sale, payments: cash(80_00) })
+    const other = await sold(north, 2)
+    // Every till agrees on how long ago the sale was.
+    const takenBack = (till: TestTerminal, { orderId }: { orderId: string }) =>
+      till.selling.void(till.seller, { orderId, operationId: newId() })
+    expect(await takenBack(north, sale)).toMatchObject({ status: 'void' })
+    expect(await takenBack(off, other)).toMatchObject({ status: 'void' })
 
-  const over = { ...changed, salesUntil: instant(-60_000) }
-  await venue.keys.txn({
-    compare: [],
-    success: [put(keyspace.event.key(eventId), keyspace.event.encode(over))],
-  })
-  for (const till of [off, north]) {
-    await till.caughtUp()
-    const late = till.selling.hold(till.seller, { ...newSale(), wanted: seats(5) })
-    expect(await refusalOf(late)).toMatchObject({ code: 'NOT_ON_SALE', data: { reason: 'ended' } })
-  }
-})
+    const over = { ...changed, salesUntil: instant(-60_000) }
+    await venue.keys.txn({
+      compare: [],
+      success: [put(keyspace.event.key(eventId), keyspace.event.encode(over))],
+    })
+    for (const till of [off, north]) {
+      await till.caughtUp()
+      const late = till.selling.hold(till.seller, { ...newSale(), wanted: seats(5) })
+      expect(await refusalOf(late)).toMatchObject({ code: 'NOT_ON_SALE', data: { reason: 'ended' } })
+    }
+  },
+)

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { turnoverMinor } from '#shared/drawers/figures'
 import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
-import type { PostingFigures, Posting } from '#shared/drawers/posting'
+import type { Posting, PostingFigures } from '#shared/drawers/posting'
 import { isSameShift, lastStint, markOf, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Payment } from '#shared/orders/order'

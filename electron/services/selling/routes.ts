@@ -17,7 +17,9 @@ type SellingRouteDependencies = Uses<'connection' | 'replica' | 'terminalId'> & 
 }
 
 /** These feeds never resume. A reconnecting page starts from a snapshot, since old countdowns are useless. */
-export function sellingRoutes(parts: SellingRouteDependencies): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
+export function sellingRoutes(
+  parts: SellingRouteDependencies,
+): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
   const { selling, orders, settings, connection } = parts
   const { baskets, blocks, view } = selling
   return {

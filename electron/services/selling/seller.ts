@@ -24,7 +24,11 @@ export interface Approved extends Seller {
  * The approver for a step's audit record; empty if the step needs no approval.
  * @throws Refusal `APPROVAL_NEEDED`
  */
-export function approvalOf({ approvedBy }: Approved, step: StepName, given: ApprovalFacts): { approvedBy?: string } {
+export function approvalOf(
+  { approvedBy }: Approved,
+  step: StepName,
+  given: ApprovalFacts,
+): { approvedBy?: string } {
   if (!takesApproval(step, given)) return {}
   if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
   return { approvedBy }

@@ -26,7 +26,7 @@ import { createSales, type SalesService } from './sales'
 import { createOpenPayments } from './sales/open-payments'
 import type { Seller } from './seller'
 import { createOverdue, type Overdue, placesAt } from './time/overdue'
-import { type WaitingListOffer, reserveOffer } from './waiting/reserve'
+import { reserveOffer, type WaitingListOffer } from './waiting/reserve'
 
 export type { Seller } from './seller'
 

@@ -207,7 +207,13 @@ type Deedable = keyof typeof deeds
 const stepNames = Object.keys(deeds) as Deedable[]
 
 /** Attempts `step` on a slot. It must succeed if the table allows it, and otherwise be refused with no side effects. */
-async function attempt(step: Deedable, slot: number, till: number, model: SlotModel, real: Real): Promise<void> {
+async function attempt(
+  step: Deedable,
+  slot: number,
+  till: number,
+  model: SlotModel,
+  real: Real,
+): Promise<void> {
   const { from, to } = slotSteps[step]
   const before = model.conditions[slot]
   const outcome = await deeds[step](real, slot, till).then(

@@ -22,7 +22,9 @@ import { holdLimits } from './hold-limits'
 import { setCharges } from './production-charges'
 
 /** The venue's settings. Every till watches them, so a change applies to all tills immediately. */
-export interface SettingsService extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
+export interface SettingsService
+  extends Service<'settings'>,
+    Service<'backups', 'giveUpTill' | 'confirmReentry'> {
   /** Raises the data format version, if it can be raised automatically. @returns whether the venue is now at that version */
   raiseFor(by: Actor, formatVersion: keyof typeof formatVersions): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']

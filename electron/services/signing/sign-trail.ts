@@ -59,7 +59,11 @@ function paperOf(record: AuditRecord): { name: string; record: number; hash: str
   return z && hash ? { name: signedName('Z', z), record: record.n, hash } : undefined
 }
 
-function ask({ log }: TrailSigningDependencies, kind: SigningDeviceKind, what: ToSign): Promise<Signed | undefined> {
+function ask(
+  { log }: TrailSigningDependencies,
+  kind: SigningDeviceKind,
+  what: ToSign,
+): Promise<Signed | undefined> {
   return signingDevices[kind].sign(what, AbortSignal.timeout(signWithinMs)).catch((err: unknown) => {
     log.warn({ 'event.action': 'signing-failed', err }, 'the signing device did not sign')
     return undefined

@@ -3,7 +3,13 @@ import { slotState } from '#shared/selling/occupancy'
 import type { TrainingEventFeatures } from '#shared/training/exercises'
 import { allUnder } from '../../cluster/etcd/all-under'
 import type { BulkEntry } from '../../cluster/etcd/bulk'
-import { allKinds, type Claim, keyspace, releaseFormatVersion, type AggregateTraits } from '../../data/keyspace'
+import {
+  type AggregateTraits,
+  allKinds,
+  type Claim,
+  keyspace,
+  releaseFormatVersion,
+} from '../../data/keyspace'
 import { type AreaState, type EventInventory, type ReplicaState, stateOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'

@@ -4,7 +4,7 @@ import type { Compare, Connection, KeyValue } from '../../cluster/etcd/model'
 import { unchanged } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd, type User } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
-import { type RecordChange, type EditOptions, editRecord, found } from '../../terminal/edit-record'
+import { type EditOptions, editRecord, found, type RecordChange } from '../../terminal/edit-record'
 
 /**
  * A compare that checks that `by` is still an active admin. Every change to another user's rights includes it, and users

@@ -4,7 +4,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, type User } from '../../data/keyspace'
 import type { Actor, AuditLog } from '../../terminal/audit-log'
-import { type RecordChange, editRecord, found } from '../../terminal/edit-record'
+import { editRecord, found, type RecordChange } from '../../terminal/edit-record'
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 

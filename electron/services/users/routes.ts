@@ -1,18 +1,22 @@
 import { Refusal } from '#shared/contract/refusals'
-import { drawerRulesOf } from '../../data/replica'
+import type { Approver } from '#shared/users/approvals-contract'
+import type { UserSummary } from '#shared/users/contract'
+import { mayCall } from '#shared/users/roles'
+import { drawerRulesOf, type ReplicaState, settingOf } from '../../data/replica'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
 import type { Approvals } from './approvals'
-import { type Approver } from '#shared/users/approvals-contract'
-import { type UserSummary } from '#shared/users/contract'
-import { mayCall } from '#shared/users/roles'
-import { type ReplicaState, settingOf } from '../../data/replica'
 import type { Pins } from './pins'
 import type { UserService } from './service'
 
 type UserRouteDependencies = Uses<'replica'> & { users: UserService; pins: Pins; approvals: Approvals }
 
-export const userRoutes = ({ users, pins, approvals, replica }: UserRouteDependencies): Routes<'users' | 'approvals'> => ({
+export const userRoutes = ({
+  users,
+  pins,
+  approvals,
+  replica,
+}: UserRouteDependencies): Routes<'users' | 'approvals'> => ({
   users: {
     ...users,
     setPin(by, input) {

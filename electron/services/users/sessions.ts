@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { SessionEnd, SessionStatus, SessionUser } from '#shared/users/session-contract'
 import { passwordMark, presenterIn, type User } from '../../data/keyspace'
-import { type Replica, type ObservableState, toldState } from '../../data/replica'
+import { type ObservableState, type Replica, toldState } from '../../data/replica'
 
 /** Who is signed in at this terminal. A session has its user's current role, and ends when the user loses access. */
 export interface UserSessions {

@@ -6,7 +6,15 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { WaitingListEntry } from '../../data/keyspace'
 import { type DoneStep, waitingListAt } from '../selling'
 import { editEntry } from './edit-list'
-import { countOf, endOffer, isLapsed, offerOf, type WaitingListDependencies, refused, waitingAgain } from './parts'
+import {
+  countOf,
+  endOffer,
+  isLapsed,
+  offerOf,
+  refused,
+  type WaitingListDependencies,
+  waitingAgain,
+} from './parts'
 
 /**
  * A customer who gets the places they are waiting for in another way, such as from house seats, stops waiting unless that
@@ -40,7 +48,12 @@ export async function noteBought(parts: WaitingListDependencies, { order }: Done
 const isOffer = (order: Order) => order.seller === order.terminalId && beganUnpaid(order)
 
 /** Sets or clears an entry's order, unless it has been given one concurrently. */
-const moveOn = (parts: WaitingListDependencies, { seller }: Order, seen: WaitingListEntry, orderId: string | undefined) =>
+const moveOn = (
+  parts: WaitingListDependencies,
+  { seller }: Order,
+  seen: WaitingListEntry,
+  orderId: string | undefined,
+) =>
   editEntry(parts, { username: seller }, { eventId: seen.eventId, username: seen.username }, async entry => {
     if (!entry || entry.orderId !== seen.orderId) throw refused('changed')
     return {
@@ -51,7 +64,11 @@ const moveOn = (parts: WaitingListDependencies, { seller }: Order, seen: Waiting
   })
 
 /** An order without a customer record is matched by name and telephone number. */
-async function ofItsGuest({ customers }: WaitingListDependencies, order: Order, entries: readonly WaitingListEntry[]) {
+async function ofItsGuest(
+  { customers }: WaitingListDependencies,
+  order: Order,
+  entries: readonly WaitingListEntry[],
+) {
   const { buyer, customerName = '', customerPhone = '' } = order
   if (buyer || entries.length === 0) return entries.filter(({ username }) => username === buyer)
   const people = await customers.named(entries.map(({ username }) => username))

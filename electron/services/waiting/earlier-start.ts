@@ -1,7 +1,7 @@
 import type { Event } from '#shared/events/event'
 import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
 import { waitingListAt } from '../selling'
-import { offerOf, type WaitingListDependencies, venueTimeNow } from './parts'
+import { offerOf, venueTimeNow, type WaitingListDependencies } from './parts'
 
 /** Shortens offers made before the start time was brought forward, so that their places can still go to people in the foyer. */
 export async function shortenOffers(parts: WaitingListDependencies, event: Event): Promise<void> {

@@ -4,7 +4,7 @@ import { id } from '#shared/base/ids'
 import { catalogues } from '#shared/languages/all'
 import { publicLink } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { letterParts, mailKind, type MailTemplate } from '../mail'
+import { letterParts, type MailTemplate, mailKind } from '../mail'
 import { readOrder } from '../orders'
 
 export const offerMail = mailKind('offer', z.looseObject({ orderId: id }))

@@ -11,11 +11,17 @@ import { instantOf } from '../../platform/clock'
 import { slowestClockMs } from '../../terminal/venue-clock'
 import { isHoldGoing, wouldStayHeld } from '../house-seats'
 import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
-import { editEntry } from './edit-list'
-import { hasOpenOffer, refused } from './parts'
 import { shortenOffers } from './earlier-start'
+import { editEntry } from './edit-list'
 import { offerMail, offerMailId } from './letter'
-import { listedEvents, offerMinutesOf, type WaitingListDependencies, venueTimeNow } from './parts'
+import {
+  hasOpenOffer,
+  listedEvents,
+  offerMinutesOf,
+  refused,
+  venueTimeNow,
+  type WaitingListDependencies,
+} from './parts'
 
 /**
  * Makes the offers that are due and ends expired ones. Every till does this, and the transactions ensure that only one
@@ -166,7 +172,11 @@ async function noteNeeded(
 }
 
 /** Removes expired bypasses, and the lists of past or deleted performances. */
-async function forgetEnded({ connection, replica: { state }, clock }: WaitingListDependencies): Promise<void> {
+async function forgetEnded({
+  connection,
+  replica: { state },
+  clock,
+}: WaitingListDependencies): Promise<void> {
   const nowMs = slowestClockMs(state.presences, clock.now())
   const isOver = (eventId: string) => {
     const event = state.inventories.get(eventId)?.event?.value

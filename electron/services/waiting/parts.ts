@@ -20,7 +20,8 @@ export interface WaitingListDependencies extends TerminalParts {
   settings: SettingsService
 }
 
-export const venueTimeNow = ({ replica, clock }: WaitingListDependencies) => venueClockMs(replica.state.presences, clock.now())
+export const venueTimeNow = ({ replica, clock }: WaitingListDependencies) =>
+  venueClockMs(replica.state.presences, clock.now())
 
 export const offerMinutesOf = (state: ReplicaState): number =>
   settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes
@@ -31,8 +32,10 @@ export const listedEvents = (state: ReplicaState): string[] =>
     eventId => state.inventories.get(eventId)?.event?.value.status !== 'cancelled',
   )
 
-export const offerOf = async ({ connection }: WaitingListDependencies, entry: WaitingListEntry | undefined) =>
-  entry?.orderId ? (await readOrders(connection, [entry.orderId]))[0]?.order : undefined
+export const offerOf = async (
+  { connection }: WaitingListDependencies,
+  entry: WaitingListEntry | undefined,
+) => (entry?.orderId ? (await readOrders(connection, [entry.orderId]))[0]?.order : undefined)
 
 /** How many places a customer wants. A change to the offer's reservation overrides the original request. */
 export const countOf = ({ eventId, count }: WaitingListEntry, offer: Order | undefined): number =>
@@ -42,12 +45,19 @@ export const countOf = ({ eventId, count }: WaitingListEntry, offer: Order | und
 export const isLapsed = ({ eventId }: WaitingListEntry, order: Order): boolean =>
   order.status === 'released' || !keptLines(order).some(line => line.eventId === eventId)
 
-export async function hasOpenOffer(parts: WaitingListDependencies, entry: WaitingListEntry): Promise<boolean> {
+export async function hasOpenOffer(
+  parts: WaitingListDependencies,
+  entry: WaitingListEntry,
+): Promise<boolean> {
   const order = await offerOf(parts, entry)
   return order !== undefined && stateOf(order).owes && !isLapsed(entry, order)
 }
 
-export const endOffer = ({ selling }: WaitingListDependencies, by: Pick<Approved, 'username' | 'name'>, { orderId }: Order) =>
+export const endOffer = (
+  { selling }: WaitingListDependencies,
+  by: Pick<Approved, 'username' | 'name'>,
+  { orderId }: Order,
+) =>
   selling.releaseReservation(
     { ...by, approvedBy: undefined },
     { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' },

@@ -16,9 +16,9 @@ import {
   hasOpenOffer,
   isLapsed,
   offerOf,
-  type WaitingListDependencies,
   refused,
   venueTimeNow,
+  type WaitingListDependencies,
   waitingAgain,
 } from './parts'
 

@@ -14,7 +14,14 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
 import { bypassAt, isHere, typesFor, waitingListAt } from '../selling'
 import { offerMailId } from './letter'
-import { countOf, isLapsed, listedEvents, offerMinutesOf, type WaitingListDependencies, venueTimeNow } from './parts'
+import {
+  countOf,
+  isLapsed,
+  listedEvents,
+  offerMinutesOf,
+  venueTimeNow,
+  type WaitingListDependencies,
+} from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 

@@ -3,7 +3,7 @@ import { type BulkEntry, writeAll } from '../../cluster/etcd/bulk'
 import type { Invocation } from '../../hosts/cli/command'
 import { startCluster, type TestCluster } from '../testing/cluster'
 import { nodesOf, pairsOf } from './flags'
-import { compare, interleavedPairs, type BenchPair, report } from './measure'
+import { type BenchPair, compare, interleavedPairs, report } from './measure'
 import { populationOf } from './population'
 
 /** Enough keys to keep each way of writing busy for about half a second. */

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { startProcess, type TaskProcess, type TaskHandlers } from './processes'
+import { startProcess, type TaskHandlers, type TaskProcess } from './processes'
 
 /** Identical processes, each running some of a bench's terminals. */
 export interface TerminalProcesses<T extends TaskHandlers> extends AsyncDisposable {

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { keepReportingCopy } from '../testing/reporting-copy'
 import { audit, quiet } from './aftermath'
 import { Belongings } from './belongings'
-import { check, type ChaosViolation } from './checker'
+import { type ChaosViolation, check } from './checker'
 import { trailOf } from './checker/trail'
 import { startChaosCluster } from './cluster'
 import type { ChaosEnvironment } from './faults/fault'
@@ -98,7 +98,9 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
     copyViolations(copy, direct, { revision, kept: audited.kept }),
     copyWithinMs,
     'the reports do not catch up',
-  ).catch((error: unknown): ChaosViolation[] => [{ rule: 'reports-fail', counts: 'other', about: String(error) }])
+  ).catch((error: unknown): ChaosViolation[] => [
+    { rule: 'reports-fail', counts: 'other', about: String(error) },
+  ])
   const withTrails = audited.violations.map(violation => ({
     ...violation,
     trail: trailOf(violation.about, { steps: observer.steps, attempts }),

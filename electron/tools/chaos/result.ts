@@ -30,7 +30,8 @@ export interface ChaosResult {
   violations: ChaosViolation[]
 }
 
-interface ChaosRunSummary extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
+interface ChaosRunSummary
+  extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
   struck: readonly Struck[]
   attempts: readonly ChaosAttempt[]
 }
@@ -40,7 +41,8 @@ export function resultOf(
   { struck, attempts, ...run }: ChaosRunSummary,
 ): ChaosResult {
   const { orders, seconds, revisions, violations, voidBecause } = run
-  const counted = (kind: ChaosViolation['counts']) => violations.filter(({ counts }) => counts === kind).length
+  const counted = (kind: ChaosViolation['counts']) =>
+    violations.filter(({ counts }) => counts === kind).length
   return {
     orders,
     faults: struck.length,

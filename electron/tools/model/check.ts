@@ -1,5 +1,5 @@
 import { type ProtocolModel, without } from './model'
-import { search, type ModelViolation } from './search'
+import { type ModelViolation, search } from './search'
 
 /** The violation caused by removing a rule, in the scenario that exposes it soonest. */
 export interface ModelCheckRow {

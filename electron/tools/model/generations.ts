@@ -1,4 +1,4 @@
-import type { RuleFilter, ProtocolModel, ProtocolScenario } from './model'
+import type { ProtocolModel, ProtocolScenario, RuleFilter } from './model'
 import type { ModelStep, StateSpace } from './search'
 
 const rules = {
@@ -34,7 +34,12 @@ interface GenerationModelState extends Record<ModelComputerName, ModelComputer> 
 type Rules = RuleFilter<keyof typeof rules>
 
 /** The two computers are treated as disconnected except during the step in which they meet. */
-function* stepsOf(name: ModelComputerName, state: GenerationModelState, keeps: Rules, isTrusted: boolean): Generator<ModelStep<GenerationModelState>> {
+function* stepsOf(
+  name: ModelComputerName,
+  state: GenerationModelState,
+  keeps: Rules,
+  isTrusted: boolean,
+): Generator<ModelStep<GenerationModelState>> {
   const [own, other, { left }] = [state[name], state[otherThan(name)], state]
   const step = (does: string, change: Partial<ModelComputer>, more?: Partial<GenerationModelState>) => ({
     says: `${name} ${does}`,

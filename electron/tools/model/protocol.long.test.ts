@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { missed, type ModelCheckRow, tableOf } from './check'
+import { type ModelCheckRow, missed, tableOf } from './check'
 import { keepsAll } from './model'
 import { models } from './models'
 import { search } from './search'

@@ -10,7 +10,7 @@ import { seededRandom } from '../../services/demo/venue/random'
 import { missed, tableOf } from './check'
 import { keepsAll, type ProtocolModel } from './model'
 import { models } from './models'
-import { search, type ModelViolation, walk } from './search'
+import { type ModelViolation, search, walk } from './search'
 
 const { values } = parseArgs({
   options: {

@@ -33,7 +33,10 @@ export interface ModelSearchResult {
  * Searches all reachable states breadth-first, so that the first violation found has the shortest trace. Stops at a
  * violation, when there are no new states, or after `maxStates`.
  */
-export function search<State>(world: StateSpace<State>, maxStates = Number.POSITIVE_INFINITY): ModelSearchResult {
+export function search<State>(
+  world: StateSpace<State>,
+  maxStates = Number.POSITIVE_INFINITY,
+): ModelSearchResult {
   const seen = new Set([world.nameOf(world.first)])
   /** How each state was first reached, in the order of `seen`. */
   const reachedBy: { says: string; from: number }[] = [{ says: '', from: -1 }]

@@ -6,7 +6,7 @@ import { version } from '../../../package.json'
 import { sha256Of } from '../../platform/files/sha256'
 import { type Release, releaseFileName } from '../../platform/installation/release'
 import { inProject } from './application'
-import { type PackageKind, kindsIn } from './kinds'
+import { kindsIn, type PackageKind } from './kinds'
 
 const args = process.argv.slice(2)
 const isForTests = args.includes('--for-tests')

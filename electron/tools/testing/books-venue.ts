@@ -98,7 +98,10 @@ export async function openBooks({ needsShifts = false } = {}): Promise<BooksVenu
       ),
     async basket(count: number, id = eventId) {
       const sale = newSale()
-      await page.selling.hold({ ...sale, wanted: standing(count).map(request => ({ ...request, eventId: id })) })
+      await page.selling.hold({
+        ...sale,
+        wanted: standing(count).map(request => ({ ...request, eventId: id })),
+      })
       return sale
     },
   }

@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { DrawersState } from '#shared/drawers/contract'
-import { type SettlementDraft, draftOf, lineOf } from '#shared/drawers/settlement'
+import { draftOf, lineOf, type SettlementDraft } from '#shared/drawers/settlement'
 import { markOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { statementIn, statementQuestion } from '#shared/drawers/statement'
@@ -129,6 +129,10 @@ export async function settlementAt(
   const [figures] = (await reports.read([statementQuestion(eventIds, 'EUR')])).map(statementIn)
   const terms = { shareBasisPoints: 33_33, ...agreed }
   const { settlements, last } = await reports.settlements({})
-  const seen = draftOf(settlements, { eventIds, currency: 'EUR', now: [], ...figures, last }, terms) as SettlementDraft
+  const seen = draftOf(
+    settlements,
+    { eventIds, currency: 'EUR', now: [], ...figures, last },
+    terms,
+  ) as SettlementDraft
   return { operationId: newId(), eventIds, seen, paidBy: 'cash' as const }
 }

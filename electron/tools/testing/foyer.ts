@@ -124,7 +124,10 @@ export async function chosen({ window }: TestKiosk, wanted: PlaceSelection[]): P
 }
 
 /** Waits for the first visit state that satisfies `is`. */
-export async function visitWhen({ window }: TestKiosk, is: (visit: KioskVisit) => unknown): Promise<KioskVisit> {
+export async function visitWhen(
+  { window }: TestKiosk,
+  is: (visit: KioskVisit) => unknown,
+): Promise<KioskVisit> {
   for await (const visit of await window.visit()) if (is(visit)) return visit
   throw new Error('the feed ended')
 }

@@ -17,7 +17,8 @@ export const ticketMinor = adultPrice.priceMinor
 
 type SeatTransform = (seat: PlanSeat) => Partial<PlanSeat> | null | undefined
 /** Ten seats per row, so row 1 has slots 0 to 9. */
-export const grid = (change?: SeatTransform, rows = 4) => gridPlan({ rows, seats: 10, ...(change && { change }) })
+export const grid = (change?: SeatTransform, rows = 4) =>
+  gridPlan({ rows, seats: 10, ...(change && { change }) })
 export const rowOf = ({ seatId }: PlanSeat) => Number(seatId.split('-')[1])
 export const withoutRows =
   (last: number): SeatTransform =>

@@ -7,7 +7,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { readEvent } from '../../services/cancelling/parts'
 import { readOrder } from '../../services/orders'
-import { type TestHallOptions, hallTicket, openHall } from './hall'
+import { hallTicket, openHall, type TestHallOptions } from './hall'
 import { cash, newSale, type TestTerminal } from './terminal'
 import { venueForEachTest } from './venue-for-each-test'
 

@@ -164,7 +164,9 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       codes: orders
         .flatMap(validOf)
         .flatMap(booking =>
-          booking.isParty ? booking.codes.flatMap(code => Array<string>(booking.count).fill(code)) : booking.codes,
+          booking.isParty
+            ? booking.codes.flatMap(code => Array<string>(booking.count).fill(code))
+            : booking.codes,
         )
         .sort(),
     }),

@@ -104,7 +104,11 @@ async function holdSome({ selling, seller }: TestTerminal, random: Random, curre
   return { ...ids, lines: (await selling.hold(seller, { ...ids, wanted })).stored.lines }
 }
 
-function tenders(random: Random, dueMinor: number, code: string): Exclude<CollectionTender, { method: 'transfer' }>[] {
+function tenders(
+  random: Random,
+  dueMinor: number,
+  code: string,
+): Exclude<CollectionTender, { method: 'transfer' }>[] {
   const part = random.pick([0, 0, random.below(dueMinor + 1)])
   const other = random.pick([{ method: 'card' }, { method: 'gift', code }] as const)
   const cash = { method: 'cash' as const, amountMinor: dueMinor - part, tenderedMinor: 1_000_00 }

@@ -21,8 +21,12 @@ export const openDrawer = async (page: TerminalClient) =>
   (await page.paper.openDrawer({ operationId: newId(), reason: 'Change' })).outcome
 
 /** Waits for a job that has all these values. */
-export async function jobWith(page: TerminalClient, wanted: Partial<PrintJobStatus>): Promise<PrintJobStatus> {
-  const matches = (job: PrintJobStatus) => Object.entries(wanted).every(([field, value]) => job[field] === value)
+export async function jobWith(
+  page: TerminalClient,
+  wanted: Partial<PrintJobStatus>,
+): Promise<PrintJobStatus> {
+  const matches = (job: PrintJobStatus) =>
+    Object.entries(wanted).every(([field, value]) => job[field] === value)
   return vi.waitFor(async () => {
     const { jobs } = await until(page, () => true)
     return jobs.find(matches) ?? expect.fail(`No job has ${JSON.stringify(wanted)}: ${JSON.stringify(jobs)}`)

@@ -1,4 +1,4 @@
-import type { KeyValueChange, Connection, KeyValue } from '../../cluster/etcd/model'
+import type { Connection, KeyValue, KeyValueChange } from '../../cluster/etcd/model'
 import { type MirrorOptions, type MirrorState, mirror } from '../../cluster/etcd/watch'
 import { quietLog } from './log'
 

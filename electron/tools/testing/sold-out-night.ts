@@ -79,7 +79,8 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
       amountMinor: slots.length * smallVenue[areaId].adultMinor,
     })
 
-  const walkIn = (wanted: PlaceSelection[], at = till) => codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
+  const walkIn = (wanted: PlaceSelection[], at = till) =>
+    codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
 
   async function rows() {
     await till.caughtUp()

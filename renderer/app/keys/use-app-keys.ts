@@ -1,19 +1,17 @@
 import { useEffect } from 'react'
+import { useDesk } from '../../features/selling/desk'
 import { carryOut } from '../../features/selling/keys/commands'
 import { commandOf, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
 import { trainingId } from '../../transport/training-memory'
 import { chordOf } from '../../ui/chord'
 import { noteFocusLeft } from '../../ui/focus-back'
 import { focusPlace } from '../../ui/focus-place'
-import { hearKeys } from '../../ui/heard-keys'
+import { hearKeys, isModifier, pressedAt } from '../../ui/heard-keys'
 import { beginSearch, closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
+import { remember } from '../../ui/scanner/field'
 import { noteIgnoredKey } from '../../ui/stray-enter'
 import { tellIdleKey } from '../../ui/use-meant-enter'
-import { useDesk } from '../../features/selling/desk'
-import { isModifier, pressedAt } from '../../ui/heard-keys'
-import { remember } from '../../ui/scanner/field'
-import { isOutsideFields } from './stray-letter'
-import { isStrayLetter } from './stray-letter'
+import { isOutsideFields, isStrayLetter } from './stray-letter'
 
 /* Digits are a quantity or an amount, unless a letter follows immediately: `30 dec` and `12F` are searches. */
 

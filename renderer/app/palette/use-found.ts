@@ -20,9 +20,15 @@ export interface FoundGroup {
  * Each finder's results for `text`, as soon as they arrive. The previous results are kept until then, so that the list
  * does not flicker. A finder that fails has no results and does not affect the others.
  */
-export function useFound(finders: readonly Finder[], text: string): { groups: FoundGroup[]; search: SearchStatus } {
+export function useFound(
+  finders: readonly Finder[],
+  text: string,
+): { groups: FoundGroup[]; search: SearchStatus } {
   const wanted = text.trim()
-  const [answers, setAnswers] = useState<{ text: string; byHeading: ReadonlyMap<string, readonly SearchResult[]> }>()
+  const [answers, setAnswers] = useState<{
+    text: string
+    byHeading: ReadonlyMap<string, readonly SearchResult[]>
+  }>()
   useEffect(() => {
     if (wanted === '') return
     const newer = new AbortController()

@@ -20,7 +20,10 @@ export interface PaletteGroup {
 }
 
 /** Everything that matches `text`: the finders' results, available actions, screens and settings. */
-export function useGroups(screens: readonly Screen[], text: string): { groups: PaletteGroup[]; search: SearchStatus } {
+export function useGroups(
+  screens: readonly Screen[],
+  text: string,
+): { groups: PaletteGroup[]; search: SearchStatus } {
   const [location, navigate] = useLocation()
   const finders = useDeclared('finders')
   const asked = useMemo(

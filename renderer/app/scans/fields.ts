@@ -1,6 +1,6 @@
 import { pressAgain } from '../../ui/heard-keys'
 import type { ScannerBurst } from '../../ui/scanner/bursts'
-import { type ScanTargetField, focusedField, setValue } from '../../ui/scanner/field'
+import { focusedField, type ScanTargetField, setValue } from '../../ui/scanner/field'
 import { guess, type Recognised } from './recognise'
 
 /**

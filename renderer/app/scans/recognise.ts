@@ -1,7 +1,7 @@
 import { terminal } from '../../transport'
 import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { readingsOf, type ScanDecoding } from '../../ui/scanner/strokes'
-import { bestOf, longestCode, type CodeFormat } from './shapes'
+import { bestOf, type CodeFormat, longestCode } from './shapes'
 
 /** An identified scan: one of this venue's gift cards or vouchers, or otherwise a guess based on its format. */
 export interface Recognised {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { packTicket, signatureBytes, testTicketCode, textOf } from '#shared/codes/ticket-code'
-import { keysOf, type KeyboardLayout, layoutNames, type Scanner } from '#shared/testing/scanner'
+import { type KeyboardLayout, keysOf, layoutNames, type Scanner } from '#shared/testing/scanner'
 import { readingsOf, type ScanDecoding } from '../../ui/scanner/strokes'
 import { bestOf } from './shapes'
 

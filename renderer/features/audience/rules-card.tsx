@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type KioskRules, audienceRules, usualAudienceRules } from '#shared/audience/audience'
+import { audienceRules, type KioskRules, usualAudienceRules } from '#shared/audience/audience'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { NumberField } from '../../ui/number-field'

@@ -8,8 +8,8 @@ import { orderPath } from '../../ui/paths'
 import type { DataTableColumn } from '../../ui/table'
 import { count, formatMoney } from '../../ui/text'
 import { customersText, laterText, ordersText } from '../../ui/text/later'
-import { dueByBank, type CancellationListName, moneyShown } from './lists'
-import { partsOf, type AffectedPartyRow } from './people'
+import { type CancellationListName, dueByBank, moneyShown } from './lists'
+import { type AffectedPartyRow, partsOf } from './people'
 
 const { columns: titles, states, figures } = laterText.cancellingText
 
@@ -33,12 +33,19 @@ function Address({ address }: { address: string }) {
   )
 }
 
-export function columnsOf(list: CancellationListName, currency: string, timeZone: string): DataTableColumn<AffectedPartyRow>[] {
+export function columnsOf(
+  list: CancellationListName,
+  currency: string,
+  timeZone: string,
+): DataTableColumn<AffectedPartyRow>[] {
   const payment = ({ paidAt, cardLastFour, reference }: MoneyPart) =>
     [paidAt && shortDay(paidAt, timeZone), cardLastFour && ordersText.lastFour(cardLastFour), reference]
       .filter(Boolean)
       .join(' · ')
-  const columns: Record<(typeof shown)[CancellationListName][number], Omit<DataTableColumn<AffectedPartyRow>, 'id' | 'title'>> = {
+  const columns: Record<
+    (typeof shown)[CancellationListName][number],
+    Omit<DataTableColumn<AffectedPartyRow>, 'id' | 'title'>
+  > = {
     name: {
       className: 'wrap-anywhere min-w-32',
       cell: ({ name, isErased, seats = [] }) => (

@@ -21,7 +21,7 @@ import { useIsPrinting } from '../../ui/use-printing'
 import { useBooksWords } from '../halls/files/save'
 import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
-import { dueByBank, fitting, type CancellationListName, listAsCsv, mustBeTold, rowsOn } from './lists'
+import { type CancellationListName, dueByBank, fitting, listAsCsv, mustBeTold, rowsOn } from './lists'
 import { partsOf } from './people'
 import { useCalls } from './use-calls'
 import { useIsFreshNews } from './use-concerned'
@@ -86,7 +86,9 @@ export function GuestLists({ concerned, isManager, onChanged }: CustomerListsPro
   )
   useFieldTakesTyping(search)
   useAsOrderOrigin(text.topic)
-  const unreachable = parties.filter(party => mustBeTold(party) && !party.phone && !party.email && !party.mail).length
+  const unreachable = parties.filter(
+    party => mustBeTold(party) && !party.phone && !party.email && !party.mail,
+  ).length
   const mailed = parties.filter(party => mustBeTold(party) && party.mail === 'in-time').length
   const save = async () =>
     saveFile(

@@ -9,7 +9,7 @@ import { isElsewhere } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
 import { sum } from '#shared/orders/worth'
 import { inCash } from '../../stores/terminal'
-import { byPerson, hasTick, partsOf, type AffectedPartyRow } from './people'
+import { type AffectedPartyRow, byPerson, hasTick, partsOf } from './people'
 
 export type CancellationListName = 'all' | 'phone' | 'bank'
 
@@ -44,7 +44,10 @@ const asCancelled = (party: ConcernedParty): ConcernedParty => ({
 })
 
 /** A list's rows. The phone list ends with waiting-list customers, who get no email and have no order number. */
-export function rowsOn(list: CancellationListName, { event, parties, waiting, sendsMail = false }: Concerned): AffectedPartyRow[] {
+export function rowsOn(
+  list: CancellationListName,
+  { event, parties, waiting, sendsMail = false }: Concerned,
+): AffectedPartyRow[] {
   const listed = (event.cancellation ? parties.map(asCancelled) : parties).filter(party =>
     isOn[list](party, sendsMail),
   )
@@ -99,7 +102,9 @@ export function sumsOf({ event, parties }: Concerned) {
   return {
     openMinor: amountOf(open),
     cashMinor: sum(
-      open.filter(refund => refund.method === 'cash').map(refund => inCash(refund.amountMinor, event.currency)),
+      open
+        .filter(refund => refund.method === 'cash')
+        .map(refund => inCash(refund.amountMinor, event.currency)),
     ),
     bankMinor: amountOf(open.filter(goesByBank)),
     giftMinor: amountOf(open.filter(refund => refund.method === 'gift')),

@@ -3,7 +3,7 @@ import type { Concerned } from '#shared/cancelling/contract'
 import { terminal } from '../../transport'
 import type { DataTableColumn } from '../../ui/table'
 import { laterText } from '../../ui/text/later'
-import { hasTick, partsOf, type AffectedPartyRow } from './people'
+import { type AffectedPartyRow, hasTick, partsOf } from './people'
 
 const text = laterText.cancellingText.calls
 

@@ -88,7 +88,11 @@ export function CardDeviceCard() {
   )
 }
 
-function TerminalFields(props: { draft: CardDeviceDraft; problems: FormProblems; set(part: Partial<CardDeviceDraft>): void }) {
+function TerminalFields(props: {
+  draft: CardDeviceDraft
+  problems: FormProblems
+  set(part: Partial<CardDeviceDraft>): void
+}) {
   const { draft, problems, set } = props
   return (
     <>

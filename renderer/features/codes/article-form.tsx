@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
-import { type MerchandiseItem, article } from '#shared/codes/goods-contract'
+import { article, type MerchandiseItem } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../stores/terminal'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
@@ -34,7 +34,11 @@ function draftOf(edited: MerchandiseItem | undefined) {
 type MerchandiseDraft = ReturnType<typeof draftOf>
 
 /** Adds a merchandise item, or changes or removes the `edited` one. */
-export function ArticleForm(props: { edited: MerchandiseItem | undefined; currency: string; onDone(): void }) {
+export function ArticleForm(props: {
+  edited: MerchandiseItem | undefined
+  currency: string
+  onDone(): void
+}) {
   const { edited, currency, onDone } = props
   const [tries] = useState(createTryIds)
   const { field, draft, set, action, submit } = useForm({
@@ -92,7 +96,10 @@ export function ArticleForm(props: { edited: MerchandiseItem | undefined; curren
   )
 }
 
-function articleOf({ articleId, name, price, rate, taxName }: MerchandiseDraft, currency: string): MerchandiseItem {
+function articleOf(
+  { articleId, name, price, rate, taxName }: MerchandiseDraft,
+  currency: string,
+): MerchandiseItem {
   const basisPoints = typedBasisPoints(rate)
   const tax = basisPoints === undefined ? undefined : { name: taxName.trim(), basisPoints }
   return { articleId, name: name.trim(), priceMinor: typedPrice(price.trim(), currency) ?? 0, currency, tax }

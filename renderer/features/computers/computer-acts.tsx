@@ -9,7 +9,7 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { reveal } from '../../ui/reveal'
 import { computersText, tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { type ComputerAction, actsFor, isNeeded } from './way'
+import { actsFor, type ComputerAction, isNeeded } from './way'
 
 const text = computersText
 

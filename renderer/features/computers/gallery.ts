@@ -44,7 +44,10 @@ type GalleryLocation = Omit<GalleryState, 'shows'>
 const health: GalleryLocation = { path: '/cluster/health' }
 const counter: GalleryLocation = { path: '/counter/:seated', role: 'cashier' }
 const starting: GalleryLocation = { ...notUp, ...withStatus({ phase: 'starting' }) }
-const repair = (stage: string): GalleryLocation => ({ ...starting, remembers: { 'ticketcd.repair': `"${stage}"` } })
+const repair = (stage: string): GalleryLocation => ({
+  ...starting,
+  remembers: { 'ticketcd.repair': `"${stage}"` },
+})
 
 const at = (place: GalleryLocation, topology: Topology, shows: GalleryState['shows']): GalleryState => ({
   change: recording => spreadNodes(recording, topology),

@@ -1,4 +1,4 @@
-import type { DoorNotice, DoorEntries } from '#shared/door/contract'
+import type { DoorEntries, DoorNotice } from '#shared/door/contract'
 
 /** The door data that the gallery shows on other screens. */
 export const doorAnswers = {

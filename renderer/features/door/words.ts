@@ -1,4 +1,4 @@
-import type { DoorSeat, Passed, DoorTally } from '#shared/door/contract'
+import type { DoorSeat, DoorTally, Passed } from '#shared/door/contract'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { shortDay, timeOfDay } from '../../ui/dates'
 import { named } from '../../ui/text'

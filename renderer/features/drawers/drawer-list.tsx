@@ -21,7 +21,11 @@ const weekMs = 7 * 86_400_000
 export function DrawerList({ venue, user }: { venue: DrawersState; user: SessionUser }) {
   const [path, navigate] = useLocation()
   const fresh = newNumber(venue)
-  const numbers = [...venue.drawers.map(({ number }) => number).filter(drawer => drawer !== safe), fresh, safe]
+  const numbers = [
+    ...venue.drawers.map(({ number }) => number).filter(drawer => drawer !== safe),
+    fresh,
+    safe,
+  ]
   const at = numbers.findIndex(number => drawerPath(number) === path)
   const step = (by: number) =>
     navigate(drawerPath(numbers[at + by] ?? numbers[at] ?? fresh), { replace: true })

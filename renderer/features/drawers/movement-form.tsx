@@ -10,7 +10,12 @@ import {
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { DrawersState } from '#shared/drawers/contract'
-import { isAboveCashOutLimit, type MadeKind, needsReason, type MovementWitness } from '#shared/drawers/movement'
+import {
+  isAboveCashOutLimit,
+  type MadeKind,
+  type MovementWitness,
+  needsReason,
+} from '#shared/drawers/movement'
 import { type Drawer, markOf, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { nobody } from '#shared/users/approvals'

@@ -42,7 +42,11 @@ export function PaperNumbersFirst({ children, ...props }: DocumentNumbersProps &
 
 type DocumentNumberInputs = Partial<Record<DocumentSeries, string>>
 
-export function PaperNumbersForm({ tills, takesFocus, onLeave }: DocumentNumbersProps & { tills: readonly string[] }) {
+export function PaperNumbersForm({
+  tills,
+  takesFocus,
+  onLeave,
+}: DocumentNumbersProps & { tills: readonly string[] }) {
   useHelpTopic('counter/cash-drawer#enter-the-last-printed-numbers')
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)

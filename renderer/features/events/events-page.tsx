@@ -1,5 +1,6 @@
 import { Plus, Search } from 'lucide-react'
 import { useLocation } from 'wouter'
+import { create } from 'zustand'
 import { useEvents } from '../../stores/events'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -9,7 +10,6 @@ import { TextField } from '../../ui/field'
 import { Page } from '../../ui/page'
 import { eventsText } from '../../ui/text/later'
 import { EventTable } from './event-table'
-import { create } from 'zustand'
 import { useEventList, type Which } from './use-event-list'
 
 /** The list's filter and search text, preserved when returning from an event or production. */

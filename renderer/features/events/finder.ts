@@ -4,7 +4,7 @@ import { productionOf } from '#shared/events/production-of'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { dayAndYear, timeOfDay } from '../../ui/dates'
-import { type SearchResult, mostOfAKind } from '../../ui/finder'
+import { mostOfAKind, type SearchResult } from '../../ui/finder'
 import { productionPath, productionReportPath } from '../../ui/paths'
 import { productionText as text } from '../../ui/text/later'
 import { layoutPath } from '../halls/paths'
@@ -39,5 +39,7 @@ export async function findInProgramme(typed: string): Promise<SearchResult[]> {
   const halls = plans
     .filter(plan => plan.isPublished && answersTo(typed, plan.hallName))
     .map(plan => ({ title: plan.hallName, detail: plan.layoutName, path: layoutPath(plan) }))
-  return [productions, halls].flatMap(results => results.slice(0, mostOfAKind)).map(one => ({ ...one, id: one.path }))
+  return [productions, halls]
+    .flatMap(results => results.slice(0, mostOfAKind))
+    .map(one => ({ ...one, id: one.path }))
 }

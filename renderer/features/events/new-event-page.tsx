@@ -11,7 +11,7 @@ import { eventsText, productionText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
 import { copyOf, draftOf } from './draft'
 import { NewEvent } from './new-event'
-import { firstDraft, fittingItsPlan, type EventLayoutId } from './on-plan'
+import { type EventLayoutId, firstDraft, fittingItsPlan } from './on-plan'
 import { useChoices } from './use-choices'
 
 const text = eventsText

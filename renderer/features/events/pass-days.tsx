@@ -25,9 +25,14 @@ export function PassDays({
   ].sort()
   if (days.length === 0) return null
   const toggle = (ticket: TicketDraft, day: string) => {
-    const chosen = days.filter(candidate => (candidate === day) !== (ticket.validOn ?? []).includes(candidate))
+    const chosen = days.filter(
+      candidate => (candidate === day) !== (ticket.validOn ?? []).includes(candidate),
+    )
     const validOn = chosen.length > 0 ? chosen : undefined
-    onDraft({ ...draft, tickets: draft.tickets.map(candidate => (candidate === ticket ? { ...candidate, validOn } : candidate)) })
+    onDraft({
+      ...draft,
+      tickets: draft.tickets.map(candidate => (candidate === ticket ? { ...candidate, validOn } : candidate)),
+    })
   }
   return (
     <Card title={text.title}>

@@ -7,7 +7,15 @@ import { eventsText as text } from '../../ui/text/later'
 const tones: Partial<Record<SaleState, Tone>> = { 'on-sale': 'ok', closed: 'warn', cancelled: 'danger' }
 
 /** Shows whether an event is on sale at `now` and, if not, why. */
-export function SaleTag({ sale, now, isSoldOut = false }: { sale: EventSalePeriod; now: number; isSoldOut?: boolean }) {
+export function SaleTag({
+  sale,
+  now,
+  isSoldOut = false,
+}: {
+  sale: EventSalePeriod
+  now: number
+  isSoldOut?: boolean
+}) {
   const timeZone = useTimeZone()
   const state = saleStateOf(sale, now)
   if (state === 'not-yet') return <Tag>{text.opens(dayAndTime(sale.salesFrom ?? now, now, timeZone))}</Tag>

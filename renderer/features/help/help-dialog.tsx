@@ -12,7 +12,7 @@ import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
 import { helpText as text } from '../../ui/text/later'
 import './help.css'
-import { contents, type ManualSection, pageAsHtml, type ManualLocation, spotAt } from './manual'
+import { contents, type ManualLocation, type ManualSection, pageAsHtml, spotAt } from './manual'
 import { excerptOf, partsWith } from './search'
 
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
@@ -116,7 +116,15 @@ function Page({ spot, onOpen }: { spot: ManualLocation; onOpen(spot: ManualLocat
   )
 }
 
-function Found({ parts, asked, onOpen }: { parts: ManualSection[]; asked: string; onOpen(spot: ManualLocation): void }) {
+function Found({
+  parts,
+  asked,
+  onOpen,
+}: {
+  parts: ManualSection[]
+  asked: string
+  onOpen(spot: ManualLocation): void
+}) {
   if (parts.length === 0) return <p className={`${bodyLook} text-ink-soft`}>{text.nothing}</p>
   return (
     <ul lang="en" className={bodyLook}>

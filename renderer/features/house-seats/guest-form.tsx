@@ -25,7 +25,8 @@ import { ReadGuests } from './read-guests'
 const text = laterText.guestListsText
 const keyOf = ({ why }: HouseSeatHold) => JSON.stringify(why)
 /** A place returned to an expired hold stays in it for a few seconds. */
-const isOver = ({ releaseAt }: HouseSeatHold['why']) => releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
+const isOver = ({ releaseAt }: HouseSeatHold['why']) =>
+  releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
 
 /** The hold most recently used for guests, by performance. */
 const lastUsed = new Map<string, string>()

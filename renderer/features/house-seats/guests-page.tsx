@@ -44,7 +44,9 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     run: read,
   } = useRead(() => terminal.holds.guests({ eventId }), `${blocked} ${nowMs}`)
   const [typed, setTyped] = useState('')
-  const isWanted = useFigures(({ lists }) => lists?.some(list => list.eventId === eventId && list.waiting > 0))
+  const isWanted = useFigures(({ lists }) =>
+    lists?.some(list => list.eventId === eventId && list.waiting > 0),
+  )
   const pickUps = new Map(usePickUps(eventId).value?.rows.map(row => [row.orderId, row]))
   /** Instructions for handling a guest's printed tickets when they become invalid. */
   function aboutPaper({ orderId, name }: Guest) {
@@ -70,7 +72,9 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     }
   })
   function questionOf(guest: Guest) {
-    const held = sum(ordersOf(guest).map(order => (order.isHoldDue ? 0 : (order.heldAgain ?? order.places.length))))
+    const held = sum(
+      ordersOf(guest).map(order => (order.isHoldDue ? 0 : (order.heldAgain ?? order.places.length))),
+    )
     if (held === placesOf(guest).length) return text.askStrike(guest.name)
     return held > 0 ? text.askStrikeInPart(guest.name, held) : text.askStrikeForSale(guest.name)
   }

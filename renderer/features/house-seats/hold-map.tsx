@@ -30,7 +30,9 @@ export function HoldMap(props: {
   )
   const zoneColours = useMemo(() => {
     const seatOffers = seatOffersOf(plan.zones, offers)
-    return plan.zones.map(zone => zoneColour(seatOffers.findIndex(seatOffer => seatOffer.zones.includes(zone))))
+    return plan.zones.map(zone =>
+      zoneColour(seatOffers.findIndex(seatOffer => seatOffer.zones.includes(zone))),
+    )
   }, [plan, offers])
   // Seats can be held before they go on sale, so every zone is treated as open.
   useLayoutEffect(

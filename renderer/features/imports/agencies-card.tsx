@@ -25,7 +25,9 @@ export function AgenciesCard({ venue, version }: { venue: VenueTerms; version: s
   const step = useAction(async (work: () => Promise<unknown>) => void (await work().finally(run)))
   const rows = (answer?.quotas ?? [])
     .flatMap(quota =>
-      venue.performances.flatMap(performance => (performance.eventId === quota.eventId ? { ...performance, ...quota } : [])),
+      venue.performances.flatMap(performance =>
+        performance.eventId === quota.eventId ? { ...performance, ...quota } : [],
+      ),
     )
     .sort((a, b) => Number(a.isFinal) - Number(b.isFinal) || a.start.localeCompare(b.start))
   const of = ({ agency, eventId }: Quota) => ({ operationId: newId(), agency, eventId })

@@ -20,7 +20,13 @@ const order = importsText.questions['date-order']
 const shown = 20
 
 /** Previews a TickETCD data file, with a button to import it. */
-export function ShopTrial({ packed, onLeave }: { packed: string; onLeave(outcome?: ImportPreviewOutcome): void }) {
+export function ShopTrial({
+  packed,
+  onLeave,
+}: {
+  packed: string
+  onLeave(outcome?: ImportPreviewOutcome): void
+}) {
   const timeZone = useTimeZone()
   const [dates, setDates] = useState<keyof typeof order.answers>()
   const [allowsRejected, setAllowsRejected] = useState(false)

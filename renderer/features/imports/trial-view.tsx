@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { countOf, type ImportOutcome, traitsOf, writtenOf } from '#shared/imports/fates'
 import { asPriced, type ImportCheckRow, proofOf, rejectedOf } from '#shared/imports/file/outcome'
-import { nameWithSheet, type ImportTable } from '#shared/imports/file/table'
+import { type ImportTable, nameWithSheet } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import type { VenueTerms } from '#shared/imports/venue-terms'
 import { Callout } from '../../ui/banner'
@@ -65,7 +65,8 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: PreviewViewP
     () => (understood && verdicts ? rejectedOf(understood, verdicts, venue) : (understood?.rejected ?? [])),
     [understood, verdicts, venue],
   )
-  const isClear = understood?.questions.every(question => !question.isOpen) && (allowsRejected || rejected.length === 0)
+  const isClear =
+    understood?.questions.every(question => !question.isOpen) && (allowsRejected || rejected.length === 0)
   const canBegin = isClear && (coming > 0 || aside !== undefined) && !isWriting
 
   async function begin() {

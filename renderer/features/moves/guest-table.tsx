@@ -13,7 +13,10 @@ const text = moveText.guests
 const titles = text.columns
 
 /** The reseated customers, with their names, phone numbers, and old and new seats. */
-export function GuestTable(props: { guests: readonly MovedCustomers[]; onPrint(guests: MovedCustomers): void }) {
+export function GuestTable(props: {
+  guests: readonly MovedCustomers[]
+  onPrint(guests: MovedCustomers): void
+}) {
   const columns: DataTableColumn<MovedCustomers>[] = [
     {
       id: 'name',

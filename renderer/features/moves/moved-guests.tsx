@@ -27,7 +27,14 @@ interface MovedCustomersProps {
 const ticketsOwed = (guests: readonly Guests[]) => guests.flatMap(owedOf).length
 
 /** Lists the reseated customers with their phone numbers, and prints their new tickets. */
-export function MovedGuests({ eventId, planName, isMoving, guests, onChanged, children }: MovedCustomersProps) {
+export function MovedGuests({
+  eventId,
+  planName,
+  isMoving,
+  guests,
+  onChanged,
+  children,
+}: MovedCustomersProps) {
   const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
   /** The customers whose tickets are about to be replaced. */
   const [asked, setAsked] = useState<readonly Guests[]>()

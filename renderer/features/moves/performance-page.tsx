@@ -13,7 +13,7 @@ import { type LayoutId, movePath } from '../halls/paths'
 import { Frame } from './frame'
 import { MovedGuests } from './moved-guests'
 import { Proposals } from './proposals'
-import { guestsPath, isLayout, performancePath, planName, type MoveTargetOption, targetsIn } from './targets'
+import { guestsPath, isLayout, type MoveTargetOption, performancePath, planName, targetsIn } from './targets'
 import { Unpriced } from './unpriced'
 
 const againMs = 1_000

@@ -7,7 +7,7 @@ import { type DataTableColumn, Table } from '../../ui/table'
 import { named } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { moveText } from '../../ui/text/later'
-import { performancePath, planName, type MoveTargetOption } from './targets'
+import { type MoveTargetOption, performancePath, planName } from './targets'
 import { needsNoChoice } from './use-run'
 import { obstacleSentence } from './words'
 

@@ -10,7 +10,11 @@ export const keyOf = ({ choice }: ManualTicketOffer) =>
   `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
 /** Changing the seat resets the section and price. */
-export const withSeat = ({ number }: ManualTicketDraft, seat: string): ManualTicketDraft => ({ ...empty, number, seat })
+export const withSeat = ({ number }: ManualTicketDraft, seat: string): ManualTicketDraft => ({
+  ...empty,
+  number,
+  seat,
+})
 
 /**
  * Narrows the offers to the areas containing the typed place, the prices in the selected (or only) area, and the typed,
@@ -30,6 +34,8 @@ export function narrowed(
   const isTyped = (offer: ManualTicketOffer) =>
     offer.totalMinor === typedMinor(typedPrice, currency) ||
     (folded(typedPrice) !== '' && folded(named(offer.priceName)).startsWith(folded(typedPrice)))
-  const meant = typedPrice ? prices.find(isTyped) : (prices.find(offer => keyOf(offer) === price) ?? prices[0])
+  const meant = typedPrice
+    ? prices.find(isTyped)
+    : (prices.find(offer => keyOf(offer) === price) ?? prices[0])
   return { areas, prices, meant, isAreaUnknown: typedArea !== '' && fitting.length === 0 }
 }

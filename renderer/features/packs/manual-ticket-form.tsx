@@ -47,7 +47,10 @@ export function ManualTicketForm({
   const terminalId = useTerminal(state => state.welcome?.terminalId)
   const otherWindowOf = (manualTicket: number) =>
     windows.find(
-      window => window.terminalId !== terminalId && window.firstBlank <= manualTicket && manualTicket <= window.lastBlank,
+      window =>
+        window.terminalId !== terminalId &&
+        window.firstBlank <= manualTicket &&
+        manualTicket <= window.lastBlank,
     )?.name
   /** The other box office windows whose manual tickets the user has agreed to enter here. */
   const trusted = useRef(new Set<string>()).current

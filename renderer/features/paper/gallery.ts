@@ -1,4 +1,4 @@
-import type { PrintStatus, PrinterView } from '#shared/paper/contract'
+import type { PrinterView, PrintStatus } from '#shared/paper/contract'
 import type { PrinterAddress } from '#shared/paper/printer'
 import type { GalleryState } from '../../gallery/state'
 

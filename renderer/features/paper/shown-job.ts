@@ -14,7 +14,10 @@ export const printedTogether = (job: PrintJobStatus, jobs: readonly PrintJobStat
   isFailedSale(job) ? jobs.filter(isFailedSale) : mayPrint(job) ? [job] : []
 
 /** The job shown at the counter: the newest that needs attention, or otherwise the last sale's. */
-export function shownJob(jobs: readonly PrintJobStatus[], lastOrderId: string | undefined): PrintJobStatus | undefined {
+export function shownJob(
+  jobs: readonly PrintJobStatus[],
+  lastOrderId: string | undefined,
+): PrintJobStatus | undefined {
   return jobs.find(needsHelp) ?? jobs.find(({ orderId }) => orderId === lastOrderId)
 }
 

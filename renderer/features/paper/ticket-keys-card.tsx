@@ -47,7 +47,15 @@ export function TicketKeysCard() {
   )
 }
 
-function KeyRow({ of, ticketKey, isNewest }: { of: TicketKeysOf; ticketKey: TicketKeyRow; isNewest: boolean }) {
+function KeyRow({
+  of,
+  ticketKey,
+  isNewest,
+}: {
+  of: TicketKeysOf
+  ticketKey: TicketKeyRow
+  isNewest: boolean
+}) {
   const { terminalId, isOwn } = of
   const { publicKey, since, revokedAt, revokedBy = '', reason = '' } = ticketKey
   const [isAsking, setAsking] = useState(false)

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { surnameFirst } from '#shared/customers/surname'
-import { extendedMs, type Collection } from '#shared/pick-ups/pick-up'
+import { type Collection, extendedMs } from '#shared/pick-ups/pick-up'
 import { goodsName } from '../../sale/rules/goods'
 import { placesInWords } from '../../sale/rules/row-seats'
 import { timeZoneNow } from '../../stores/terminal'
@@ -77,7 +77,10 @@ export async function noteAnswer(
   await terminal.waiting.noteCall({ ...entry, outcome, operationId: newId() })
 }
 
-export async function markHere(entry: NonNullable<Collection['wish']>, name: string): Promise<CollectionNotice> {
+export async function markHere(
+  entry: NonNullable<Collection['wish']>,
+  name: string,
+): Promise<CollectionNotice> {
   await terminal.waiting.setHere({ ...entry, operationId: newId(), isHere: true })
   return { tone: 'ok', title: `${laterText.waitingText.isHere}: ${name}` }
 }

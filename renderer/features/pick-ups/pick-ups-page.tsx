@@ -7,7 +7,7 @@ import type { EventSummary } from '#shared/events/contract'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { isTypedNumber } from '#shared/orders/numbers'
 import type { CollectionList } from '#shared/pick-ups/contract'
-import { isAwaited, isOverdue, isToHandOut, isToPay, type Collection } from '#shared/pick-ups/pick-up'
+import { type Collection, isAwaited, isOverdue, isToHandOut, isToPay } from '#shared/pick-ups/pick-up'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { ConfirmPrompt, confirmIfNeeded, useIsAnswerKey } from '../../ui/confirm-prompt'
@@ -207,7 +207,9 @@ function RowActs({
     [row.came && text.areIn, row.otherTickets && text.releaseAll(row.otherTickets)]
       .filter(Boolean)
       .join(' ') || false
-  const isWanted = useFigures(({ lists }) => lists?.some(list => list.eventId === eventId && list.waiting > 0))
+  const isWanted = useFigures(({ lists }) =>
+    lists?.some(list => list.eventId === eventId && list.waiting > 0),
+  )
   const releaseWarning =
     doubt || (isWanted && !row.isOfHold && !isOverdue(row, Date.now()) && text.othersWait(nameOf(row)))
   const passOn = () =>

@@ -10,7 +10,15 @@ import type { CollectionAction } from './acts'
 const { acts: text, cannotPrint } = laterText.pickUpsText
 
 /** The button that starts or stops printing the envelopes. When the button is hidden, its shortcut explains why. */
-export function Printing({ eventId, list, run }: { eventId: string; list: CollectionList; run(act: CollectionAction): void }) {
+export function Printing({
+  eventId,
+  list,
+  run,
+}: {
+  eventId: string
+  list: CollectionList
+  run(act: CollectionAction): void
+}) {
   const hasPrinter = usePaper(paper => paper.known && paper.printer.state !== 'none')
   const missing = list.rows.filter(isToPrint).length
   const { print, stopPrinting } = terminal.pickUps

@@ -1,4 +1,4 @@
-import { isToPay, type Collection } from '#shared/pick-ups/pick-up'
+import { type Collection, isToPay } from '#shared/pick-ups/pick-up'
 import { placesBySection, placesInWords } from '../../sale/rules/row-seats'
 import { classes } from '../../ui/classes'
 import { Money } from '../../ui/money'

@@ -1,4 +1,4 @@
-import { isOverdue, type Collection } from '#shared/pick-ups/pick-up'
+import { type Collection, isOverdue } from '#shared/pick-ups/pick-up'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { dayAndTime } from '../../ui/dates'

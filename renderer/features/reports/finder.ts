@@ -1,5 +1,5 @@
 import { answersTo, folded } from '#shared/base/folded'
-import { type SearchResult, mostOfAKind } from '../../ui/finder'
+import { mostOfAKind, type SearchResult } from '../../ui/finder'
 import { booksText, reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
 import { topics } from './views'

@@ -2,7 +2,7 @@ import { CalendarSearch } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Button } from '../../ui/button'
 import { reportsText } from '../../ui/text/later'
-import { type ReportSelection, addressOf } from './rules/asked'
+import { addressOf, type ReportSelection } from './rules/asked'
 import type { NamedPeriod, ReportPeriod } from './rules/days'
 
 const text = reportsText.empty

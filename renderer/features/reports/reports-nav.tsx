@@ -7,7 +7,7 @@ import { reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
 import { addressOf, carriedOn } from './rules/asked'
 import { useAsked } from './use-asked'
-import { type ReportTopic, topics, type ReportViewSpec } from './views'
+import { type ReportTopic, type ReportViewSpec, topics } from './views'
 
 type HrefOf = (view: ReportViewSpec) => string
 
@@ -58,7 +58,15 @@ export function ReportsNav({ here, hrefOf }: { here: ReportTopic; hrefOf: HrefOf
 }
 
 /** The tabs for a page with several views. */
-export function ViewTabs({ topic, here, hrefOf }: { topic: ReportTopic; here: ReportViewSpec; hrefOf: HrefOf }) {
+export function ViewTabs({
+  topic,
+  here,
+  hrefOf,
+}: {
+  topic: ReportTopic
+  here: ReportViewSpec
+  hrefOf: HrefOf
+}) {
   if (topic.views.length < 2) return null
   return (
     <nav

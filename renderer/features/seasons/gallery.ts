@@ -108,7 +108,9 @@ export const states: Record<string, GalleryState> = {
     path: `${packagePath('spring')}/change`,
     answers: {
       ...listed,
-      'seasons.zones': { prices: prices.map(price => ({ ...price, singlesMinor: price.priceMinor + 40_00 })) },
+      'seasons.zones': {
+        prices: prices.map(price => ({ ...price, singlesMinor: price.priceMinor + 40_00 })),
+      },
     },
     shows: ({ seasonsText }) => seasonsText.form.pricesHint,
   },

@@ -15,7 +15,7 @@ import {
 import { choosableLines } from '../../sale/rules/bill'
 import type { Elsewhere } from '../../sale/rules/elsewhere'
 import { type Adding, noSuchPriceNotice, notHeld, noticeOf, type Remedy } from '../../sale/rules/notices'
-import { type TicketOffer, offerForZone, priceFor } from '../../sale/rules/offers'
+import { offerForZone, priceFor, type TicketOffer } from '../../sale/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../sale/rules/picks'
 import { type PlaceId, placeOf } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
@@ -28,7 +28,7 @@ import { answersQuestion } from '../../ui/one-press'
 import { originOfLent } from '../../ui/order-origin'
 import { isStrayEnter } from '../../ui/stray-enter'
 import { counterText, named } from '../../ui/text'
-import { type EventSelection, currentChoice } from './choice'
+import { currentChoice, type EventSelection } from './choice'
 import { clearDigits, useDesk } from './desk'
 import {
   exchangeAndGiveBack,
@@ -212,7 +212,11 @@ async function refusePrice(
   notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))
 }
 
-function refuseToSell({ inventory }: EventSelection, type: TicketType, reason: NonNullable<TicketOffer['whyNot']>) {
+function refuseToSell(
+  { inventory }: EventSelection,
+  type: TicketType,
+  reason: NonNullable<TicketOffer['whyNot']>,
+) {
   const failure = new Refusal('NOT_ON_SALE', {
     name: `${inventory.event.name}, ${type.name}`,
     start: inventory.event.start,

@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
 import {
   chosenOffer,
-  type TicketOffer,
   offersOf,
   type PriceKey,
   priceKeys,
+  type TicketOffer,
   usualOffer,
 } from '../../sale/rules/offers'
 import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/inventory'
@@ -27,7 +27,11 @@ export interface EventSelection<H extends InventoryFacts = PlannedInventory> {
 /** Sales open and close at set times; the screen checks the clock at this interval. */
 const lookEveryMs = 10_000
 
-function choiceOf(inventory: PlannedInventory, ticketType: string | undefined, nowMs: number): EventSelection {
+function choiceOf(
+  inventory: PlannedInventory,
+  ticketType: string | undefined,
+  nowMs: number,
+): EventSelection {
   const offers = offersOf(inventory, nowMs, timeZoneNow())
   const chosen = chosenOffer(offers, ticketType)
   return { inventory, offers, chosen, keys: priceKeys(offers, inventory.priceTypes) }

@@ -21,7 +21,10 @@ export function LanguagesCard() {
   const { draft, seen, isDirty, set, forget } = useDraft('languages', draftOf(stored))
   const read = languages.map(language => ({ language, ...readLines(draft.lines[language] ?? '', language) }))
   // Keep names in languages that only a later release supports.
-  const names = [...read.flatMap(language => language.names), ...seen.names.filter(name => !knownLanguage(name.language))]
+  const names = [
+    ...read.flatMap(language => language.names),
+    ...seen.names.filter(name => !knownLanguage(name.language)),
+  ]
   const save = useAction(async () => {
     const { lines: _, ...before } = seen
     await terminal.settings.setLanguages({

@@ -6,6 +6,9 @@ it('parses typed and pasted names', () => {
   expect(linesOf(names, 'de')).toBe('Stalls = Parkett\nBalcony = Rang\nE=mc² = Die Formel')
 })
 
-it.each(['Balcony', 'Balcony =', '= Rang', `Balcony = ${'x'.repeat(201)}`])('reports the line number of %s', line => {
-  expect(readLines(`Stalls = Parkett\n\n${line}`, 'de').wrongLine).toBe(3)
-})
+it.each(['Balcony', 'Balcony =', '= Rang', `Balcony = ${'x'.repeat(201)}`])(
+  'reports the line number of %s',
+  line => {
+    expect(readLines(`Stalls = Parkett\n\n${line}`, 'de').wrongLine).toBe(3)
+  },
+)

@@ -12,7 +12,6 @@ import { tillsText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { RenameForm } from './rename-form'
 
-
 const revoke = async (id: string) => void (await terminal.invitations.revoke({ id }))
 
 /** Confirms revoking a till's access, below a warning about the consequences. */

@@ -5,7 +5,11 @@ type EventSchedule = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status
 type BusinessDayResolver = (at: number) => number
 
 /** The day an event opens under: today while a festival is running, otherwise its first day. */
-export function shownDayOf({ start, end = start }: EventSchedule, today: number, dayOf: BusinessDayResolver): number {
+export function shownDayOf(
+  { start, end = start }: EventSchedule,
+  today: number,
+  dayOf: BusinessDayResolver,
+): number {
   return Math.max(dayOf(Date.parse(start)), Math.min(today, dayOf(Date.parse(end))))
 }
 
@@ -25,8 +29,12 @@ export function byDay<Row extends EventSchedule>(
 }
 
 /** After midnight, the previous evening still counts as today only if it has a performance. */
-export const todayOf = (events: readonly EventSchedule[], businessDay: number, calendarDay: number, dayOf: BusinessDayResolver) =>
-  byDay(events, businessDay, dayOf).get(businessDay)?.length ? businessDay : calendarDay
+export const todayOf = (
+  events: readonly EventSchedule[],
+  businessDay: number,
+  calendarDay: number,
+  dayOf: BusinessDayResolver,
+) => (byDay(events, businessDay, dayOf).get(businessDay)?.length ? businessDay : calendarDay)
 
 /** Whether the performance was moved from this day to another. Customers may turn up even if the new date is cancelled. */
 export const wasPostponedFrom = (

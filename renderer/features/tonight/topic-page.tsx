@@ -53,7 +53,9 @@ export function TopicPage(props: {
             onClick={click => click.detail > 0 && click.currentTarget.blur()}
             className={classes(
               '-mb-px flex h-8 items-center whitespace-nowrap border-b-2 px-2 text-label',
-              candidate === topic ? 'border-accent text-accent' : 'border-transparent text-ink-soft hover:text-ink',
+              candidate === topic
+                ? 'border-accent text-accent'
+                : 'border-transparent text-ink-soft hover:text-ink',
             )}
           >
             {candidate.name(laterText)}

@@ -64,7 +64,11 @@ function draftOf(entry: WaitingListRow): WaitingListDraft {
 
 const filled = (typed: string) => typed.trim() || undefined
 
-function problemsOf(draft: WaitingListDraft, entries: readonly WaitingListRow[], isKnown: boolean): FormProblems {
+function problemsOf(
+  draft: WaitingListDraft,
+  entries: readonly WaitingListRow[],
+  isKnown: boolean,
+): FormProblems {
   const [phone, email] = [filled(draft.phone), filled(draft.email)]
   const whoIs = (one: { name: string; phone?: string | undefined }) =>
     joined(one.name + nationalNumber(one.phone ?? ''))
@@ -101,7 +105,9 @@ export function WaitingListForm(props: {
   const known = picked?.name === draft.name.trim() ? picked : undefined
   const [ids] = useState(() => ({ customer: createTryIds(), entry: createTryIds() }))
   const { doubles, areAllShown } = useLikelyDoubles(draft)
-  const isSeated = list.ticketTypes.some(ticketType => ticketType.isSeated && ['', ticketType.type].includes(draft.ticketType))
+  const isSeated = list.ticketTypes.some(
+    ticketType => ticketType.isSeated && ['', ticketType.type].includes(draft.ticketType),
+  )
 
   const { state, busy, run } = useAction(async () => {
     if (!known && !(await areAllShown())) return

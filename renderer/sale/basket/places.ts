@@ -61,7 +61,11 @@ export function createPlaces(options: PlacesOptions) {
     },
 
     /** Holds `wanted` and releases `instead` in one step. The till stays busy until `onHeld` has finished. */
-    exchange(wanted: readonly PlaceSelection[], instead: readonly PlaceId[], onHeld: (basket: Basket) => unknown) {
+    exchange(
+      wanted: readonly PlaceSelection[],
+      instead: readonly PlaceId[],
+      onHeld: (basket: Basket) => unknown,
+    ) {
       return isOpen() ? hold(wanted, [], instead, onHeld) : settled()
     },
 

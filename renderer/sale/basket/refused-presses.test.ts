@@ -10,7 +10,8 @@ const best = (ticketType: string, ...priceTypes: string[]): PlaceSelection[] => 
 it('adds up quick presses for one zone, and counts the seats in the basket once', () => {
   const withRefused = refusedPresses(() => 1000)
   const own = [{ priceType: 'adult' }]
-  const party = (wanted: PlaceSelection[], atMs: number) => requestOf(withRefused(wanted, own, atMs))?.priceTypes
+  const party = (wanted: PlaceSelection[], atMs: number) =>
+    requestOf(withRefused(wanted, own, atMs))?.priceTypes
   expect(party(best('a', 'adult', 'adult'), 900)).toEqual(['adult', 'adult'])
   expect(party(best('a', 'adult', 'child'), 950)).toEqual(['adult', 'child', 'adult'])
   expect(party(best('a', 'adult', 'child'), 1300)).toEqual(['adult', 'child', 'adult', 'child'])

@@ -11,7 +11,11 @@ const readsWithinMs = 1200
  */
 export function refusedPresses(now = () => performance.now()) {
   let last = { more: [] as Extract<PlaceSelection, { pick: 'any' }>[], atMs: 0 }
-  return (wanted: readonly PlaceSelection[], heldTickets: readonly { priceType: string }[], askedAtMs: number): PlaceSelection[] => {
+  return (
+    wanted: readonly PlaceSelection[],
+    heldTickets: readonly { priceType: string }[],
+    askedAtMs: number,
+  ): PlaceSelection[] => {
     const request = requestOf(wanted)
     if (!request) return [...wanted]
     const { eventId, ticketType } = request

@@ -38,7 +38,11 @@ const card = { payments: [{ method: 'card' as const, amountMinor: 8_00 }], to: {
 type ExchangeResponse = Order | Error
 type SettleResponse = { outcome: 'done'; order: Order } | { outcome: 'not-done' } | Error
 
-function counter(answers: ExchangeResponse[], settled: SettleResponse[] = [], stands: ExchangeInProgress['stands'] = begun.stands) {
+function counter(
+  answers: ExchangeResponse[],
+  settled: SettleResponse[] = [],
+  stands: ExchangeInProgress['stands'] = begun.stands,
+) {
   const till = createTillStore(memoryStorage())
   const basket = { basketId: 'basket-1', lines: [] as never[], deadlineAt: Number.MAX_SAFE_INTEGER }
   till.setState({ basketId: 'basket-1', orderId: 'next' })

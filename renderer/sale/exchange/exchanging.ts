@@ -13,7 +13,13 @@ import { handedBack, openSale } from '../payment/sale'
 import type { ApprovalRequest } from '../prompts'
 import { noticeOf } from '../rules/notices'
 import { placeOf } from '../rules/places'
-import { type ExchangeInProgress, type Exchanged, mayLeave, type ExchangeSettlement, stop } from './exchange-store'
+import {
+  type Exchanged,
+  type ExchangeInProgress,
+  type ExchangeSettlement,
+  mayLeave,
+  stop,
+} from './exchange-store'
 import { type ExchangingOptions, exchangeMoves } from './moves'
 
 /** The settlement's card amount, in minor units; 0 without a card. */
@@ -223,7 +229,8 @@ export function createExchanging(options: ExchangingOptions) {
     follow({ payments }: Order) {
       const { exchange } = exchanges.getState()
       if (exchange?.stands.is !== 'card' || isAsking) return
-      if (payments.find(payment => payment.paymentId === exchange.cardPaymentId)?.status !== 'refund-due') return
+      if (payments.find(payment => payment.paymentId === exchange.cardPaymentId)?.status !== 'refund-due')
+        return
       backToChoosing()
       exchanges.setState(stop(exchange, 'settledThere'))
     },
@@ -275,7 +282,9 @@ function exchangedOf(
 function notMade({ currency }: ExchangeInProgress, settlement: ExchangeSettlement = { payments: [] }) {
   const { what, next } = tillText.exchange.notMade
   const cashMinor = sum(
-    settlement.payments.map(payment => (payment.method === 'cash' ? (payment.tenderedMinor ?? payment.amountMinor) : 0)),
+    settlement.payments.map(payment =>
+      payment.method === 'cash' ? (payment.tenderedMinor ?? payment.amountMinor) : 0,
+    ),
   )
   const cash = currency && cashMinor > 0 && cardMinorOf(settlement) === 0 && formatMoney(cashMinor, currency)
   return { tone: 'warn' as const, what, next: next(cash || undefined) }

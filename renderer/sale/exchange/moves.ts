@@ -9,7 +9,7 @@ import type { ApprovalRequest } from '../prompts'
 import type { Notice } from '../rules/notices'
 import { wantedOf } from '../rules/picks'
 import { saleIds, type TillStore } from '../till-store'
-import type { ExchangeInProgress, ExchangeStatus, ExchangeState } from './exchange-store'
+import type { ExchangeInProgress, ExchangeState, ExchangeStatus } from './exchange-store'
 
 interface Exchanges {
   getState(): ExchangeState

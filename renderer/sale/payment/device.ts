@@ -12,7 +12,7 @@ import type { Notice } from '../rules/notices'
 import { withHoldAgain } from '../rules/notices'
 import type { TillStore } from '../till-store'
 import type { CardDevice, DeviceResult } from './card-device'
-import { type DevicePayment, devicePaymentOf, type DeviceResolution } from './device-payment'
+import { type DevicePayment, type DeviceResolution, devicePaymentOf } from './device-payment'
 import { advance, changeMinorOf, type DeviceStatus, lastSaleOf, type SaleEvent } from './sale'
 
 /** The details printed on the device's slip. */

@@ -17,7 +17,7 @@ import { repriced, wantedOf } from '../rules/picks'
 import { placeOf } from '../rules/places'
 import { nextCustomer, saleIds, type TillStore } from '../till-store'
 import { type DevicePayment, devicePaymentOf } from './device-payment'
-import { type PaymentAttempt, advance, lastSaleOf, type SaleEvent } from './sale'
+import { advance, lastSaleOf, type PaymentAttempt, type SaleEvent } from './sale'
 
 type Tender = Parameters<TerminalClient['selling']['commit']>[0]['payments'][number]
 type InvoiceTo = Parameters<TerminalClient['selling']['invoice']>[0]['to']

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { heldSeat } from '../../testing/tickets'
-import { type PaymentAttempt, advance, lastSaleOf, openSale } from './sale'
+import { advance, lastSaleOf, openSale, type PaymentAttempt } from './sale'
 
 const attempt: PaymentAttempt = {
   orderId: 'order',

@@ -170,7 +170,11 @@ export const canBeUndone = ({ as, depositMinor, isPickUp }: LastSale): boolean =
 /** The cash that a customer handed over for a sale, without earlier deposits. */
 export const cashPaymentsOf = ({ payments }: Pick<Order, 'payments'>): Payment[] =>
   payments.filter(
-    payment => payment.method === 'cash' && payment.status === 'captured' && !payment.isDeposit && payment.amountMinor > 0,
+    payment =>
+      payment.method === 'cash' &&
+      payment.status === 'captured' &&
+      !payment.isDeposit &&
+      payment.amountMinor > 0,
   )
 
 /** Summarizes a receipt for the screen. */

@@ -8,7 +8,7 @@ import { taxesIn } from '#shared/orders/taxes'
 import { seasonTicketsIn } from '#shared/seasons/card'
 import { type Charges, charged, ticketCharges } from '#shared/selling/charges'
 import { basketText, named, placeText, tillText } from '../../ui/text'
-import { goodsInWords, type GoodsItem } from './goods'
+import { type GoodsItem, goodsInWords } from './goods'
 import { type PickedTickets, sameKind, ticketsOf } from './picks'
 
 /**

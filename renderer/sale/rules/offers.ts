@@ -28,7 +28,10 @@ export function offerForZone(offers: readonly TicketOffer[], zone: string): Tick
 }
 
 /** The chosen offer: the one named, else the first on sale, else the first. */
-export function chosenOffer(offers: readonly TicketOffer[], type: string | undefined): TicketOffer | undefined {
+export function chosenOffer(
+  offers: readonly TicketOffer[],
+  type: string | undefined,
+): TicketOffer | undefined {
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
 

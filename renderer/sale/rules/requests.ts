@@ -8,7 +8,9 @@ export interface TicketRequest {
 }
 
 /** Derives the ticket request from a hold request; undefined if the hold names specific seats or mixes ticket types. */
-export function requestOf(wanted: readonly PlaceSelection[]): (TicketRequest & { eventId: string }) | undefined {
+export function requestOf(
+  wanted: readonly PlaceSelection[],
+): (TicketRequest & { eventId: string }) | undefined {
   const [first] = wanted
   if (!first || first.pick === 'slot') return undefined
   const priceTypes: string[] = []

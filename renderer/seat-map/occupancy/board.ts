@@ -1,6 +1,6 @@
 import { type HoldRules, usualHoldRules } from '#shared/house-seats/rules'
 import type { BlockWhy } from '#shared/selling/block'
-import { marksOf, type SeatPlan, rowOf, seatAt } from '../../seat-plan/plan'
+import { marksOf, rowOf, type SeatPlan, seatAt } from '../../seat-plan/plan'
 import { type AreaView, look, lookOfState, type OccupancyView } from './looks'
 
 interface ZoneAvailability {

@@ -5,7 +5,7 @@ import { type CanvasContext, isPlain, pitchOf, type Scene, type SeatDrawing } fr
 import { circle, clockHands, cross, disc, dot, type Ink, numbers, slash, square, words } from '../shapes'
 import { type Board, blockOf } from './board'
 import { litBy } from './filter'
-import { type SeatAppearance, look } from './looks'
+import { look, type SeatAppearance } from './looks'
 import { paintSections, type SectionsShown } from './paint-sections'
 
 /** Half a seat's width for each look, in pitches. */
@@ -27,7 +27,9 @@ const drawingOrder: readonly SeatAppearance[] = [
   ...[look.returning, look.asked, look.unknown, look.ours],
 ]
 /** Each look's index in `drawingOrder`. */
-const placeInOrder = Uint8Array.from(drawingOrder, (_, index) => drawingOrder.indexOf(index as SeatAppearance))
+const placeInOrder = Uint8Array.from(drawingOrder, (_, index) =>
+  drawingOrder.indexOf(index as SeatAppearance),
+)
 /** At this pitch (CSS pixels) and above, available seats also show their numbers. */
 const numbersFromPitch = 24
 /** Below this pitch a number would cover the colour of a seat in the basket. */
@@ -132,7 +134,13 @@ function inkOf(seatLook: SeatAppearance, palette: Palette, colour: number): Ink 
 }
 
 /** Draws a look's mark on its seats, so that no state is shown by colour alone. */
-function drawMarks(ctx: CanvasContext, scene: Scene, seatLook: SeatAppearance, colour: number, seats: readonly number[]) {
+function drawMarks(
+  ctx: CanvasContext,
+  scene: Scene,
+  seatLook: SeatAppearance,
+  colour: number,
+  seats: readonly number[],
+) {
   const { palette, plan } = scene
   if (seatLook === look.free) {
     const on = palette.zones[colour]?.on

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { keysOf, type ScannerKey } from '#shared/testing/scanner'
-import { createBursts, stalledStart, type BurstVerdict } from './bursts'
+import { type BurstVerdict, createBursts, stalledStart } from './bursts'
 
 /**
  * Presses `keys`, each after the given gap. `typed` lists the keys that reach the screen, in order, and `scans` the codes
@@ -72,12 +72,9 @@ describe('a scanner', () => {
     )
   })
 
-  it.each(['\r', '\t', '\n', '\r\n', '\r\r', '\t\r', ''])(
-    'may end with %j, which is swallowed',
-    end => {
-      expect(hear(keysOf(code + end), 10)).toEqual(heard)
-    },
-  )
+  it.each(['\r', '\t', '\n', '\r\n', '\r\r', '\t\r', ''])('may end with %j, which is swallowed', end => {
+    expect(hear(keysOf(code + end), 10)).toEqual(heard)
+  })
 
   it('may send its line feed as the down arrow', () => {
     expect(hear([...keysOf(`${code}\r`), named('ArrowDown')], 10)).toEqual(heard)

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { hearKeys, pressAgain, withdraw } from '../heard-keys'
-import { createBursts, longestStallMs, type ScannerBurst, stalledStart, type BurstVerdict } from './bursts'
-import { type ScanTargetField, focusedField, remember, setValue } from './field'
+import { type BurstVerdict, createBursts, longestStallMs, type ScannerBurst, stalledStart } from './bursts'
+import { focusedField, remember, type ScanTargetField, setValue } from './field'
 import { roleOf } from './strokes'
 
 type OnScan = (scan: ScannerBurst) => void
@@ -89,4 +89,8 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
   }
 }
 
-const begin = (field: ScanTargetField | undefined): PendingKeys => ({ keys: [], field, restore: field && remember(field) })
+const begin = (field: ScanTargetField | undefined): PendingKeys => ({
+  keys: [],
+  field,
+  restore: field && remember(field),
+})

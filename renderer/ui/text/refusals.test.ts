@@ -154,11 +154,14 @@ describe('the message for a refusal', () => {
     expect(what).toBe('Row F, seat 9 is held by T02 (Jonas Weber), and 2 more.')
   })
 
-  it.each(['PIN_LOCKED', 'PIN_NOT_SET'] as const)('advises the PIN’s owner to use their password: %s', code => {
-    const next = (isOwn: boolean) => refusalSentence(new Refusal(code, { name: 'Mira', isOwn })).next
-    expect(next(true)).toMatch(/^Sign in with your password/)
-    expect(next(false)).toMatch(/^Ask another supervisor/)
-  })
+  it.each(['PIN_LOCKED', 'PIN_NOT_SET'] as const)(
+    'advises the PIN’s owner to use their password: %s',
+    code => {
+      const next = (isOwn: boolean) => refusalSentence(new Refusal(code, { name: 'Mira', isOwn })).next
+      expect(next(true)).toMatch(/^Sign in with your password/)
+      expect(next(false)).toMatch(/^Ask another supervisor/)
+    },
+  )
 
   it('reports which seats can be held again after a hold expires', () => {
     const free = { eventId: 'e1', areaId: 'stalls', slot: 10 }

@@ -2,7 +2,7 @@ import { type MadeKind, movementWays } from '../movement'
 import { differenceMinor, type ShiftReportSection } from '../report'
 import { type CashTotals, type Count, type CountedCash, type Shift, safe } from '../shift'
 import type { DocumentLine, DocumentSection, DocumentTexts } from './model'
-import { fact, section, type DrawerDocumentWriter, writerOf } from './writer'
+import { type DrawerDocumentWriter, fact, section, writerOf } from './writer'
 
 /**
  * The lines from the float to the expected cash, followed by the counted cash.
@@ -57,7 +57,10 @@ export function cashSections(
 }
 
 /** Whether cash moved in the opposite direction to its movement kind. Promoter movements can go either way. */
-function isReversal({ drawer }: Shift, { kind, amountMinor }: ShiftReportSection['movements'][number]): boolean {
+function isReversal(
+  { drawer }: Shift,
+  { kind, amountMinor }: ShiftReportSection['movements'][number],
+): boolean {
   if (kind === 'promoter' || !(kind in movementWays)) return false
   const { from, to } = movementWays[kind as MadeKind]
   const comesIn = drawer === safe ? to !== 'outside' && from !== 'safe' : to === 'drawer'
@@ -84,7 +87,9 @@ export function countSections(
 ): DocumentSection[] {
   const { text, time, person, amount } = writerOf(words, currency)
   const besideCash = ({ cardMachines = [], vouchers }: Omit<CountedCash, 'cash'>) => [
-    ...cardMachines.map(cardMachine => amount(text.cardMachine(cardMachine.terminalId), cardMachine.amountMinor)),
+    ...cardMachines.map(cardMachine =>
+      amount(text.cardMachine(cardMachine.terminalId), cardMachine.amountMinor),
+    ),
     ...fact(text.vouchers, vouchers?.toString()),
   ]
   const lines = counts.flatMap(({ cash, at, by, wasProvisional, ...others }, n): DocumentLine[] => [

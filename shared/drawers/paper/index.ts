@@ -1,8 +1,8 @@
-import type { DrawerDocument, DocumentSubject, DocumentTexts } from './model'
+import type { DocumentSubject, DocumentTexts, DrawerDocument } from './model'
 import { xReport, zReport } from './reports'
 import { movementSlip, provisionalSlip } from './slips'
 
-export type { DrawerDocument, DocumentLine, DocumentSection, DocumentSubject, DocumentTexts } from './model'
+export type { DocumentLine, DocumentSection, DocumentSubject, DocumentTexts, DrawerDocument } from './model'
 
 /** Builds the text of a printed drawer document. */
 export function drawerPaper(subject: DocumentSubject, words: DocumentTexts): DrawerDocument {

@@ -1,11 +1,11 @@
+import type { CardDay } from '../../cards/card-terminal'
 import { sum } from '../../orders/worth'
 import type { Interim } from '../contract'
 import { type PrintedNumbers, paperSeries } from '../paper-numbers'
 import type { Closing, ShiftReport } from '../report'
 import type { CashTotals, Shift } from '../shift'
-import { type CardDay } from '../../cards/card-terminal'
 import { cashSections, countSections, otherCountSections } from './cash'
-import type { DrawerDocument, DocumentLine, DocumentSection, DocumentTexts } from './model'
+import type { DocumentLine, DocumentSection, DocumentTexts, DrawerDocument } from './model'
 import {
   giftSections,
   moneySections,
@@ -15,7 +15,7 @@ import {
   taxSections,
   ticketSections,
 } from './sales'
-import { fact, section, type DrawerDocumentWriter, writerOf } from './writer'
+import { type DrawerDocumentWriter, fact, section, writerOf } from './writer'
 
 /** Each card terminal's end of day, with the till's total next to the terminal's. */
 const cardDaySections = (days: readonly CardDay[], words: DocumentTexts): DocumentSection[] =>
@@ -91,7 +91,10 @@ const backupRemarks = ({ restoredWithout }: Shift, { text }: DrawerDocumentWrite
 const isBlind = ({ sections }: ShiftReport) =>
   sections.some(({ expectedMinor }) => expectedMinor === undefined)
 
-const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: DrawerDocumentWriter): DocumentLine[] => [
+const shiftFacts = (
+  shift: Shift,
+  { text, day, time, person, drawerOf }: DrawerDocumentWriter,
+): DocumentLine[] => [
   ...fact(text.day, day(shift.day)),
   ...fact(text.drawer, drawerOf(shift)),
   ...fact(text.shift, String(shift.number)),

@@ -2,7 +2,7 @@ import { taxIn } from '../../orders/order-rules'
 import { amountOf, merged, tallied } from '../figures'
 import type { Closing, ShiftReportSection } from '../report'
 import type { DocumentLine, DocumentSection } from './model'
-import { section, type DrawerDocumentWriter } from './writer'
+import { type DrawerDocumentWriter, section } from './writer'
 
 /** Payments, refunds and corrections by method, with the net amount for each method. */
 export function moneySections(
@@ -26,7 +26,10 @@ export function moneySections(
 }
 
 /** Items of note besides the totals, such as voids and invoices. */
-export const noticedSections = ({ voids, invoices }: ShiftReportSection, { text, tally }: DrawerDocumentWriter): DocumentSection[] =>
+export const noticedSections = (
+  { voids, invoices }: ShiftReportSection,
+  { text, tally }: DrawerDocumentWriter,
+): DocumentSection[] =>
   section(text.noticed, [
     ...tally(text.voids, voids ? [voids] : []),
     ...tally(text.invoices, invoices ? [invoices] : []),
@@ -71,7 +74,10 @@ export function salesSections(figures: ShiftReportSection, writer: DrawerDocumen
 }
 
 /** The venue owes the tax shown on its receipts. Rounding differences are listed so that the total can be checked. */
-export const taxSections = ({ taxes }: ShiftReportSection, { text, amount, money }: DrawerDocumentWriter): DocumentSection[] =>
+export const taxSections = (
+  { taxes }: ShiftReportSection,
+  { text, amount, money }: DrawerDocumentWriter,
+): DocumentSection[] =>
   section(
     text.tax,
     taxes.flatMap(({ basisPoints, grossMinor, taxMinor }): DocumentLine[] => {
@@ -88,7 +94,11 @@ export const taxSections = ({ taxes }: ShiftReportSection, { text, amount, money
   )
 
 /** Same-day and advance ticket sales, followed by each performance broken down by price. */
-export function ticketSections(figures: ShiftReportSection, labels: Closing['labels'], writer: DrawerDocumentWriter): DocumentSection[] {
+export function ticketSections(
+  figures: ShiftReportSection,
+  labels: Closing['labels'],
+  writer: DrawerDocumentWriter,
+): DocumentSection[] {
   const { text, format, tally } = writer
   const { tickets, reprints } = figures
   const soldWith = (is: (row: TicketSalesRow) => boolean | undefined) => sold(tickets).filter(is)
@@ -129,7 +139,11 @@ export function ticketSections(figures: ShiftReportSection, labels: Closing['lab
 
 type TicketSalesRow = ShiftReportSection['tickets'][number]
 
-function performanceLines(rows: TicketSalesRow[], label: Closing['labels'][string] | undefined, writer: DrawerDocumentWriter) {
+function performanceLines(
+  rows: TicketSalesRow[],
+  label: Closing['labels'][string] | undefined,
+  writer: DrawerDocumentWriter,
+) {
   const { text, named, tally, time } = writer
   const name: DocumentLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
   const start: DocumentLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
@@ -144,7 +158,10 @@ function performanceLines(rows: TicketSalesRow[], label: Closing['labels'][strin
 }
 
 /** The change in the venue's gift card liability. Paying by gift card reduces it. */
-export function giftSections(figures: ShiftReportSection, { text, tally, total }: DrawerDocumentWriter): DocumentSection[] {
+export function giftSections(
+  figures: ShiftReportSection,
+  { text, tally, total }: DrawerDocumentWriter,
+): DocumentSection[] {
   const cards = giftCards(figures)
   const paid = figures.money
     .filter(({ method }) => method === 'gift')

@@ -3,10 +3,14 @@ import type { Movement } from '../movement'
 import { safe } from '../shift'
 import type { ShiftMark } from '../shift-mark'
 import { otherCountSections, pieceLines } from './cash'
-import type { DrawerDocument, DocumentTexts } from './model'
+import type { DocumentTexts, DrawerDocument } from './model'
 import { fact, section, writerOf } from './writer'
 
-export function provisionalSlip(count: ProvisionalCount, currency: string, words: DocumentTexts): DrawerDocument {
+export function provisionalSlip(
+  count: ProvisionalCount,
+  currency: string,
+  words: DocumentTexts,
+): DrawerDocument {
   const { shift, counted, at, by } = count
   const writer = writerOf(words, currency)
   const { text, day, time, person } = writer

@@ -6,7 +6,7 @@ import { moved, sizeOf } from './arrange'
 import { inserted, patched, tidied, withRows, withSections } from './change'
 import { usualStep } from './geometry'
 import { nextRowLabels } from './labels'
-import { boxOf, type PlanEditResult, pictureId, type PlanSelection, selectionOf } from './selection'
+import { boxOf, type PlanEditResult, type PlanSelection, pictureId, selectionOf } from './selection'
 
 /** `name`, or `name 2`, `name 3`… if one of `others` has it. */
 export function freeName(others: readonly { name: string }[], name: string): string {
@@ -127,7 +127,11 @@ export function duplicated(plan: HallPlan, selection: PlanSelection): PlanEditRe
   return { plan: moved(copy, copies, by), selection: copies }
 }
 
-function withShapesCopied(plan: HallPlan, { shapes }: PlanSelection, ids: ReadonlyMap<string, string>): HallPlan {
+function withShapesCopied(
+  plan: HallPlan,
+  { shapes }: PlanSelection,
+  ids: ReadonlyMap<string, string>,
+): HallPlan {
   const fixtures = plan.fixtures
     .filter(({ fixtureId }) => shapes.has(fixtureId))
     .map(fixture => ({ ...fixture, fixtureId: ids.get(fixture.fixtureId) ?? '' }))

@@ -12,7 +12,7 @@ import {
   plus,
   pointsOf,
 } from './geometry'
-import { boxOf, pictureId, type PlanSelection, selectedSeats } from './selection'
+import { boxOf, type PlanSelection, pictureId, selectedSeats } from './selection'
 
 /** Maps each selected seat, and each corner of a selected shape, to a new point. */
 export function transformed(plan: HallPlan, selection: PlanSelection, to: (point: Point) => Point): HallPlan {
@@ -86,4 +86,7 @@ export function resized(
   }))
 }
 
-export const sizeOf = ({ left, top, right, bottom }: BoundingBox) => ({ width: right - left, height: bottom - top })
+export const sizeOf = ({ left, top, right, bottom }: BoundingBox) => ({
+  width: right - left,
+  height: bottom - top,
+})

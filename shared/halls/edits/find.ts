@@ -1,6 +1,14 @@
 import { folded } from '../../base/folded'
 import type { HallPlan, PlanRow, PlanSection } from '../plan'
-import { nothing, type PlanSelection, selectionOf, shapesOf, united, wholeRows, wholeSections } from './selection'
+import {
+  nothing,
+  type PlanSelection,
+  selectionOf,
+  shapesOf,
+  united,
+  wholeRows,
+  wholeSections,
+} from './selection'
 
 /**
  * Resolves a search: `F`, `A-E`, `F 12`, `F12`, `F 1-4`, a section name alone or before any of these, or a shape name.

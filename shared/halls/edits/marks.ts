@@ -6,7 +6,9 @@ import { inserted, patched, withRows, withSeats } from './change'
 import { boxAround, middleOf, placedAt } from './geometry'
 import { type PlanEditResult, type PlanSelection, seatsWhere, selectedSeats, selectionOf } from './selection'
 
-type EditableSeatMarks = Partial<Pick<PlanSeat, 'label' | 'zone' | 'door' | 'grade' | 'heldFor' | 'isRemovable'>>
+type EditableSeatMarks = Partial<
+  Pick<PlanSeat, 'label' | 'zone' | 'door' | 'grade' | 'heldFor' | 'isRemovable'>
+>
 
 /** Sets marks on the selected seats; a mark that is given as undefined is removed. */
 export const marked = (plan: HallPlan, selection: PlanSelection, marks: EditableSeatMarks): HallPlan =>

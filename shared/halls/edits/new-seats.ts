@@ -60,7 +60,10 @@ export function blockAt(
 const legRoom = 0.6
 
 /** A round table, or a long one with seats on two sides. Seats are listed clockwise. */
-export function tableAt(middle: Point, { seats, isRound }: { seats: number; isRound: boolean }): NewSeatLayout {
+export function tableAt(
+  middle: Point,
+  { seats, isRound }: { seats: number; isRound: boolean },
+): NewSeatLayout {
   if (isRound) {
     const radius = Math.max(1.15, 0.6 / Math.sin(Math.PI / Math.max(2, seats)))
     const circle = (count: number, circleRadius: number) =>
@@ -104,7 +107,11 @@ export interface SeatingOptions extends Lettering {
 }
 
 /** Adds rows or a table. Their labels continue from the section's existing ones. */
-export function withSeating(plan: HallPlan, { rows, table }: NewSeatLayout, options: SeatingOptions): PlanEditResult {
+export function withSeating(
+  plan: HallPlan,
+  { rows, table }: NewSeatLayout,
+  options: SeatingOptions,
+): PlanEditResult {
   const { section: wanted, zone, numbering, without } = options
   const section = typeof wanted === 'string' ? { ...newArea(plan, wanted), rows: [] } : wanted
   const labels = nextRowLabels(section, rows.length, { without, isTable: table !== undefined })

@@ -20,7 +20,10 @@ import {
 } from './geometry'
 import { type PlanEditResult, seatsWhere, selectionOf } from './selection'
 
-export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | 'label' | 'points'>): PlanEditResult {
+export function withNewFixture(
+  plan: HallPlan,
+  fixture: Pick<Fixture, 'kind' | 'label' | 'points'>,
+): PlanEditResult {
   const fixtureId = newIdFor(fixture.kind)
   return {
     plan: { ...plan, fixtures: [...plan.fixtures, { fixtureId, ...fixture }] },
@@ -90,8 +93,10 @@ export function withAisle(plan: HallPlan, line: LineSegment): PlanEditResult {
   return withNewFixture(opened, { kind: 'aisle', label: '', points: line.map(cornerAt) })
 }
 
-const sideOf = ([from, to]: LineSegment, point: Point): number => dot(minus(point, from), behind(minus(to, from)))
+const sideOf = ([from, to]: LineSegment, point: Point): number =>
+  dot(minus(point, from), behind(minus(to, from)))
 
-const separates = (line: LineSegment, [a, b]: LineSegment): boolean => sideOf(line, a) < 0 !== sideOf(line, b) < 0
+const separates = (line: LineSegment, [a, b]: LineSegment): boolean =>
+  sideOf(line, a) < 0 !== sideOf(line, b) < 0
 
 const crosses = (a: LineSegment, b: LineSegment): boolean => separates(a, b) && separates(b, a)

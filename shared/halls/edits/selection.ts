@@ -1,6 +1,14 @@
 import { type FoundSeat, type HallPlan, type PlanRow, type PlanSeat, seatsIn } from '../plan'
 import { distance } from '../seating-blocks'
-import { type BoundingBox, boxAround, type Corners, isWithin, middleOf, middleOfShape, pointsOf } from './geometry'
+import {
+  type BoundingBox,
+  boxAround,
+  type Corners,
+  isWithin,
+  middleOf,
+  middleOfShape,
+  pointsOf,
+} from './geometry'
 
 /** What an edit applies to: seats by `seatId`, and fixtures, standing areas or the picture by their ids. */
 export interface PlanSelection {

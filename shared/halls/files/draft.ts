@@ -40,7 +40,12 @@ export interface PlanDraft {
   areaIds?: Map<string, string>
 }
 
-export const emptyDraft = (units: PlanDraft['units']): PlanDraft => ({ units, seats: [], fixtures: [], standing: [] })
+export const emptyDraft = (units: PlanDraft['units']): PlanDraft => ({
+  units,
+  seats: [],
+  fixtures: [],
+  standing: [],
+})
 
 /** @throws UnreadableFile if the file describes more seats than a plan can have */
 export function checkSeatCount(count: number): void {

@@ -1,7 +1,13 @@
 import { withIdsOf } from '../ids'
 import { emptyPlan, type HallPlan, seatCountOf } from '../plan'
 import type { PlanFile } from './open'
-import { type PlanAnswers, type DefaultPlanNames, type PlanQuestion, Reading, type Rejection } from './reading'
+import {
+  type DefaultPlanNames,
+  type PlanAnswers,
+  type PlanQuestion,
+  Reading,
+  type Rejection,
+} from './reading'
 
 /** A preview of importing a file. */
 export interface PlanImportPreview {
@@ -19,7 +25,10 @@ export interface PlanPreviewOptions {
 }
 
 /** Reads a file with these answers, and with the defaults for the other questions. @throws UnreadableFile */
-export function trialOf(file: PlanFile, { names, answers = {}, before = emptyPlan }: PlanPreviewOptions): PlanImportPreview {
+export function trialOf(
+  file: PlanFile,
+  { names, answers = {}, before = emptyPlan }: PlanPreviewOptions,
+): PlanImportPreview {
   const reading = new Reading(names, answers)
   const plan = withIdsOf(before, file.read(reading))
   const seats = plan.sections.reduce((sum, section) => sum + seatCountOf(section), 0)

@@ -2,7 +2,15 @@ import type { TypedPlanLine } from './lines'
 import type { RowDetailName } from './rules'
 
 const ofSection: RowDetailName[] = ['isStageless', 'level', 'side', 'door', 'zoneName']
-const marks: RowDetailName[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special', 'hasCompanions']
+const marks: RowDetailName[] = [
+  'door',
+  'zoneName',
+  'grade',
+  'heldFor',
+  'isRemovable',
+  'special',
+  'hasCompanions',
+]
 const changes: RowDetailName[] = [...marks, 'without', 'withoutSeats', 'withoutNamed']
 const ofSeats: RowDetailName[] = [...ofSection, ...changes, 'seats', 'withoutRows', 'obstacle', 'scheme']
 

@@ -1,15 +1,20 @@
 import { folded } from '../../base/folded'
 import { rounded } from '../coordinate'
+import { Nearby } from '../files/geometry'
 import { newIdFor, withIdsOf } from '../ids'
 import type { HallObstacle } from '../obstacles'
-import { fixturesAtMost, type HallPlan, type PlanSection, type StandingArea, seatsIn } from '../plan'
+import { outlineOver } from '../obstacles'
+import {
+  fixturesAtMost,
+  type HallPlan,
+  type PlanRow,
+  type PlanSection,
+  type StandingArea,
+  seatsIn,
+} from '../plan'
 import type { Fixture } from '../venue'
 import { lineReader } from './lines'
-import { Nearby } from '../files/geometry'
-import { outlineOver } from '../obstacles'
-import { type PlanRow } from '../plan'
-import { type TypedSection } from './reading'
-import { type LineProblem, readHall, type TypedHall, type UsualNames } from './reading'
+import { type LineProblem, readHall, type TypedHall, type TypedSection, type UsualNames } from './reading'
 import { laidOut, placed } from './rows'
 import type { Vocabulary } from './rules'
 

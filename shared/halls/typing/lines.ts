@@ -1,4 +1,4 @@
-import { rulesOf, type ParsedRowDetails, type RowDetailName, type Vocabulary } from './rules'
+import { type ParsedRowDetails, type RowDetailName, rulesOf, type Vocabulary } from './rules'
 import { shorthandOf } from './shorthand'
 
 /** One typed line, parsed. */

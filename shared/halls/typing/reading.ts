@@ -5,10 +5,10 @@ import { boxSeatsAtMost, noRow } from '../place-label'
 import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../plan'
 import type { Zone } from '../venue'
 import { changesSeats, idleIn, marksSeats } from './effects'
-import type { TypedPlanLine, Readings } from './lines'
+import type { Readings, TypedPlanLine } from './lines'
 import { isPaired, mark } from './marking'
 import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
-import { isAmong, type ParsedRowDetails, type NumberSpan } from './rules'
+import { isAmong, type NumberSpan, type ParsedRowDetails } from './rules'
 
 /** Why all or part of a line was skipped. `line` starts at 1; `what` is the affected words or row. */
 export interface LineProblem {
@@ -111,7 +111,11 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     return noEffect(idleIn(line, 'heading'))
   }
 
-  function readRows(into: TypedSection, ends: [string, string], line: TypedPlanLine): TypingProblem | undefined {
+  function readRows(
+    into: TypedSection,
+    ends: [string, string],
+    line: TypedPlanLine,
+  ): TypingProblem | undefined {
     const { seats = [], without = [], withoutRows = [], withoutSeats = [], withoutNamed = [], aisles } = line
     const [all, kept] = [labelsFrom(ends, []), labelsFrom(ends, withoutRows)]
     if (!all || !kept) return { kind: 'row-order', what: ends.join('–') }

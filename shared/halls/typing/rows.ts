@@ -1,7 +1,7 @@
 import { rounded } from '../coordinate'
 import { rowLabels, seatLabels } from '../numbering'
 import type { PlanRow, PlanSeat } from '../plan'
-import type { ParsedRowDetails, NumberSpan } from './rules'
+import type { NumberSpan, ParsedRowDetails } from './rules'
 
 /** A typed row before its section is laid out: `x` runs along the row, and `y` is still 0. */
 export interface TypedRow extends PlanRow {
@@ -41,7 +41,10 @@ export function wholeOf(spans: readonly NumberSpan[]): NumberSpan | undefined {
 }
 
 /** The label and the position along the row of each seat that a line draws, from left to right. */
-export function seatsFrom(named: NumberSpan, { aisles, ...numbering }: ParsedRowDetails): { label: string; x: number }[] {
+export function seatsFrom(
+  named: NumberSpan,
+  { aisles, ...numbering }: ParsedRowDetails,
+): { label: string; x: number }[] {
   const [from, until] = named.last === undefined ? [1, named.first] : [named.first, named.last]
   const { scheme = 'consecutive' } = numbering
   const isEveryOther = named.last !== undefined && (scheme === 'odd' || scheme === 'even')

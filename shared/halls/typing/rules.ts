@@ -14,7 +14,8 @@ export interface NumberSpan {
 }
 
 /** The values parsed from a line's phrases, by topic. */
-export interface ParsedRowDetails extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
+export interface ParsedRowDetails
+  extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
   /** A single number is a count if the rows are new. */
   seats?: NumberSpan[]
   withoutSeats?: NumberSpan[]

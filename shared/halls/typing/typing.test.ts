@@ -104,13 +104,10 @@ it('marks seats in existing rows', () => {
   ])
 })
 
-it.each([english, german])(
-  'parses its own examples into a valid plan',
-  ({ examples }) => {
-    const { plan, problems } = type(examples.map(([line]) => line).join('\n'))
-    expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 299 + 4 + 4 + 240 + 60 + 80])
-  },
-)
+it.each([english, german])('parses its own examples into a valid plan', ({ examples }) => {
+  const { plan, problems } = type(examples.map(([line]) => line).join('\n'))
+  expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 299 + 4 + 4 + 240 + 60 + 80])
+})
 
 it.each([
   ['A-C 1-4 purple please', 'unknown', 12],

@@ -24,7 +24,12 @@ const firstOf = (all: readonly string[], most = 12) =>
   [...all.slice(0, most), ...(all.length > most ? ['…'] : [])].join(', ')
 
 /** One line per entry, showing how it was interpreted. */
-export function linesOf(found: ImportEntries, venue: VenueTerms, words: ImportTexts, money: MoneyFormatter): string[] {
+export function linesOf(
+  found: ImportEntries,
+  venue: VenueTerms,
+  words: ImportTexts,
+  money: MoneyFormatter,
+): string[] {
   const { timeZone, currency } = venue
   const at = (instant: string) => localAt(Date.parse(instant), timeZone).replace('T', ' ')
   const until = (instant: string | undefined) => instant && `${words.fields.until} ${at(instant)}`
@@ -138,7 +143,10 @@ interface ListImportPreview {
 }
 
 /** The first entries with a given outcome. Each is followed by the venue's current data, if that differs. */
-export function linesWith(fate: ImportOutcome, { found, verdicts, venue, words, money }: ListImportPreview): string[] {
+export function linesWith(
+  fate: ImportOutcome,
+  { found, verdicts, venue, words, money }: ListImportPreview,
+): string[] {
   const here = new Map(verdicts.here.map(record => [record.n, record]))
   const lineOf = (entry: ImportEntry) =>
     linesOf({ ...found, entries: [entry] } as ImportEntries, venue, words, money).join()

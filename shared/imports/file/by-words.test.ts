@@ -144,15 +144,16 @@ it('reads each block of a sheet using its own headings', () => {
     'Name,Seats,Concs @ €8,Adults @ €10',
     'Cy Do,F1-3,2,1',
   ])
-  expect([entries.map(entry => entry.tickets.map(one => `${one.priceName} ${one.priceMinor}`)), reasons]).toEqual(
+  expect([
+    entries.map(entry => entry.tickets.map(one => `${one.priceName} ${one.priceMinor}`)),
+    reasons,
+  ]).toEqual([
     [
-      [
-        ['Adults 2000', 'Concs 1600'],
-        ['Concs 800', 'Concs 800', 'Adults 1000'],
-      ],
-      [],
+      ['Adults 2000', 'Concs 1600'],
+      ['Concs 800', 'Concs 800', 'Adults 1000'],
     ],
-  )
+    [],
+  ])
 })
 
 it.each([

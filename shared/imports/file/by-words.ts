@@ -1,6 +1,6 @@
 import type { ImportKind } from '../entries'
 import { flagIn, minorIn } from './cells'
-import { type ColumnSamples, isDay, isSum, type ColumnMapping, samplesOf, wordsIn } from './column-looks'
+import { type ColumnMapping, type ColumnSamples, isDay, isSum, samplesOf, wordsIn } from './column-looks'
 import { isDate, isMonth, isPeriod, isWeekday, lastDayOf } from './dates'
 import { dateParts, type ImportField, paymentParts } from './fields'
 import { isPlainWay, stateIn } from './tickets/state'
@@ -248,7 +248,8 @@ export function matchByWords(
     kind
   ] as Sign<ImportKind>[])
     for (const [n, heading] of table.headings.entries()) {
-      if (match[n] || unless.some(field => match.includes(field)) || (beside && !match.includes(beside))) continue
+      if (match[n] || unless.some(field => match.includes(field)) || (beside && !match.includes(beside)))
+        continue
       if (isAdjacent && match[n - 1] !== beside && match[n + 1] !== beside) continue
       const words = wordsIn(heading)
       const samples =

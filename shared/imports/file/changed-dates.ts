@@ -46,7 +46,8 @@ export function askAboutChanges(entries: readonly ImportedDate[], reading: Readi
     layouts.find(layout => layout.plan.hallId === plan?.hallId)?.hall ?? location
   pair(
     'other-time',
-    (entry, candidate) => isNamed(entry, candidate) && when(candidate).slice(0, 10) === when(entry).slice(0, 10),
+    (entry, candidate) =>
+      isNamed(entry, candidate) && when(candidate).slice(0, 10) === when(entry).slice(0, 10),
   )
   pair('other-day', (entry, candidate) => isNamed(entry, candidate) && isAhead(candidate) && isAhead(entry))
   pair(

@@ -5,12 +5,12 @@ import { matchByWords } from './by-words'
 import {
   areCounts,
   beginsWithTime,
+  type ColumnMapping,
   type ColumnSamples,
   isClock,
   isDay,
   isMailAddress,
   isMoney,
-  type ColumnMapping,
   mostAre,
   plain,
   replacedBy,
@@ -19,9 +19,9 @@ import {
 } from './column-looks'
 import { isDate, isWeekday } from './dates'
 import {
-  type ImportField,
   fieldsOf,
   headingsOf,
+  type ImportField,
   neededFields,
   seatHeadings,
   singleFields,
@@ -91,7 +91,10 @@ export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
   // A `Performance` column may hold the name or the date.
   for (const [n, field] of match.entries())
     if (field === (kind === 'events' ? 'name' : 'event') && share(n, isDate) > 0.6) match[n] = 'start'
-  for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [ImportField, (cell: string) => boolean][]) {
+  for (const [field, fits] of Object.entries(looks[kind] ?? {}) as [
+    ImportField,
+    (cell: string) => boolean,
+  ][]) {
     // `Address` may be an email address, and `Start` may be just a time.
     const misled = field === 'email' ? 'address' : field === 'time' ? 'start' : undefined
     const isMisled = (matched: string, n: number) =>
@@ -223,7 +226,8 @@ function signsOf(table: ColumnSamples, kind: ImportKind, match: ColumnMapping): 
         samplesOf(table, n).some(cell => /percent|prozent|%|discount/i.test(cell)),
     ) ||
     match.some(
-      (field, n) => /^(value|discount)$/.test(field) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
+      (field, n) =>
+        /^(value|discount)$/.test(field) && mostAre(samplesOf(table, n), cell => /%|off/i.test(cell)),
     )
   const hasPercentages = headings.some(
     (heading, n) =>

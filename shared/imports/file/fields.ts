@@ -186,7 +186,9 @@ export const headingsOf = {
   },
 } satisfies Record<ImportKind, Record<string, RegExp>>
 
-export type ImportField<K extends ImportKind = ImportKind> = K extends ImportKind ? keyof (typeof headingsOf)[K] & string : never
+export type ImportField<K extends ImportKind = ImportKind> = K extends ImportKind
+  ? keyof (typeof headingsOf)[K] & string
+  : never
 
 export const fieldsOf = <K extends ImportKind>(kind: K) => Object.keys(headingsOf[kind]) as ImportField<K>[]
 

@@ -17,7 +17,10 @@ export function asPriced(understood: Understood, verdicts: Verdicts | undefined)
   const priced = new Map(verdicts.priced.map(({ n, prices }) => [n, prices]))
   const entries = found.entries.map((entry, n) => ({
     ...entry,
-    tickets: entry.tickets.map((ticket, at) => ({ ...ticket, priceMinor: priced.get(n)?.[at] ?? ticket.priceMinor })),
+    tickets: entry.tickets.map((ticket, at) => ({
+      ...ticket,
+      priceMinor: priced.get(n)?.[at] ?? ticket.priceMinor,
+    })),
   }))
   return { ...understood, found: { ...found, entries } }
 }
@@ -124,7 +127,8 @@ export function proofOf(
     const fate = fates[n] ?? 'refused'
     if (entry.state === 'cancelled') continue
     add(of, 'old', sale)
-    const known = fate === 'kept' || fate === 'came-in' ? here.find(record => record.n === n)?.entry : undefined
+    const known =
+      fate === 'kept' || fate === 'came-in' ? here.find(record => record.n === n)?.entry : undefined
     const had = known && 'tickets' in known ? known : undefined
     const isElsewhere = had !== undefined && had.performance !== entry.performance
     if (isHad(fate) && !isElsewhere) add(of, 'new', sale)

@@ -8,7 +8,7 @@ import { balanceOf, partlyUsed, usedUp } from './gift-balance'
 import { printedCodes, remarksAmong, severalAmong } from './printed-codes'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
-import type { RowReader, Row } from './row'
+import type { Row, RowReader } from './row'
 
 type CodeRow = Row<'gift-cards'> | Row<'vouchers'>
 
@@ -176,7 +176,11 @@ const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
 /** Whether a voucher's name or note implies a restriction, such as a specific production, or a per-ticket amount. */
-function saysMoreThan(discount: ImportEntry<'vouchers'>['discount'], name: string, { venue }: Reading): boolean {
+function saysMoreThan(
+  discount: ImportEntry<'vouchers'>['discount'],
+  name: string,
+  { venue }: Reading,
+): boolean {
   const { kind } = discount
   if (kind === 'percentage' && discount.basisPoints === 10_000 && /^free( entry| admission)?$/i.test(name))
     return false

@@ -11,7 +11,7 @@ import { hasDied } from './noted-no'
 import { consentsIn, sourceAtMost } from './read-consents'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
-import type { RowReader, Row } from './row'
+import type { Row, RowReader } from './row'
 
 type ParsedCustomer = ImportEntry<'customers'>
 type CustomerFileRow = Row<'customers'>

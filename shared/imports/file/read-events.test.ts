@@ -227,7 +227,11 @@ it('reads two Saturday times alongside the usual time', () => {
   const { entries } = read('Show,Dates,Time\nLear,5-6 March 2027,"7.30pm, Sat 2pm & 6pm"\n', {
     'other-times': 'instead',
   })
-  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual(['05T18', '06T13', '06T17'])
+  expect(entries.map(entry => 'start' in entry && entry.start.slice(8, 13))).toEqual([
+    '05T18',
+    '06T13',
+    '06T17',
+  ])
 })
 
 it('gives each listed day the times for its weekday', () => {

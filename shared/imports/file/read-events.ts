@@ -7,7 +7,7 @@ import { hasTime, isDate, timeIn, weekdaysIn } from './dates'
 import { pricesIn } from './read-prices'
 import type { Reading } from './reading'
 import { Rejection } from './rejection'
-import type { RowReader, Row } from './row'
+import type { Row, RowReader } from './row'
 
 const dayMs = 86_400_000
 const descriptionAtMost = 4_000
@@ -36,7 +36,9 @@ export const eventReader: RowReader<'events', ImportEntry<'events'>> = {
   begin(reading, _, rows) {
     const seen = new Set<string>()
     const onSale = new Set(
-      reading.venue.performances.flatMap(performance => (performance.status === 'on-sale' ? dateKey(performance.name, performance) : [])),
+      reading.venue.performances.flatMap(performance =>
+        performance.status === 'on-sale' ? dateKey(performance.name, performance) : [],
+      ),
     )
     const timesOf = new Map<string | undefined, Set<string>>()
     for (const row of rows) {
@@ -165,7 +167,8 @@ function onWeekdays(row: Row<'events'>, dates: ParsedEventTimes[], reading: Read
   const { venue } = reading
   const cell = row.text('weekdays')
   if (!cell) return dates
-  const dayOf = ({ start }: ParsedEventTimes) => new Date(`${localAt(Date.parse(start), venue.timeZone)}Z`).getUTCDay()
+  const dayOf = ({ start }: ParsedEventTimes) =>
+    new Date(`${localAt(Date.parse(start), venue.timeZone)}Z`).getUTCDay()
   const rules = cell.split('; ').map(rule => {
     const [, not, named = ''] = /^(not )?(.*)/i.exec(rule) ?? []
     return { isOn: !not, days: named.split(/,? ?(?:[,&/]|\b(?:and|or)\b) ?/).flatMap(weekdaysIn) }

@@ -49,7 +49,9 @@ export function pricesIn(
   const priceFor = (name: string) => said.find(price => joined(price.name) === joined(name))?.priceMinor
   // Tickets are priced by zone, so all sections in a zone must cost the same.
   const partPrices = parts.flatMap(({ name, sections }) => {
-    const [minor, ...more] = new Set(sections.map(section => priceFor(name) ?? priceFor(section) ?? priceMinor))
+    const [minor, ...more] = new Set(
+      sections.map(section => priceFor(name) ?? priceFor(section) ?? priceMinor),
+    )
     return minor === undefined || more.length > 0 ? [] : { name, sections, priceMinor: minor }
   })
   const partsOf = (place: string | undefined) =>
@@ -57,7 +59,11 @@ export function pricesIn(
       ({ name, sections }) => !place || name === place || sections.every(section => section === place),
     )
   const areKnown = said.every(({ name }) => names.some(candidate => joined(candidate) === joined(name)))
-  if (partPrices.length < parts.length || !areKnown || others.some(price => partsOf(price.place).length === 0)) {
+  if (
+    partPrices.length < parts.length ||
+    !areKnown ||
+    others.some(price => partsOf(price.place).length === 0)
+  ) {
     const [inFile, onPlan] = [
       [...said.map(price => price.name), ...others.flatMap(price => price.place ?? [])],
       parts.map(part => part.name),

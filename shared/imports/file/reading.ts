@@ -1,15 +1,15 @@
 import { countryOfTimeZone } from '../../base/countries'
 import type { VenueTerms } from '../venue-terms'
 import {
-  type ImportAnswers,
-  type ImportAnswerTo,
   answersTo,
   areApart,
   countsRows,
-  mustBeAnswered,
-  ofWhatComes,
+  type ImportAnswers,
+  type ImportAnswerTo,
   type ImportQuestion,
   type ImportQuestionId,
+  mustBeAnswered,
+  ofWhatComes,
 } from './questions'
 import type { Rejection } from './rejection'
 
@@ -59,7 +59,8 @@ export class Reading {
   isAnswered = (id: ImportQuestionId): boolean => this.given[id] !== undefined
 
   /** Whether the user chose this answer. */
-  isAnsweredWith = <Id extends ImportQuestionId>(id: Id, answer: ImportAnswerTo<Id>): boolean => this.given[id] === answer
+  isAnsweredWith = <Id extends ImportQuestionId>(id: Id, answer: ImportAnswerTo<Id>): boolean =>
+    this.given[id] === answer
 
   /** Records another occurrence of a question. */
   ask<Id extends ImportQuestionId>(id: Id, example: string): ImportAnswerTo<Id> {

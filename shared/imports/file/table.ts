@@ -1,5 +1,5 @@
 import { delimitedSheet } from '../../files/delimited'
-import type { SheetLine, Sheet } from '../../files/sheet'
+import type { Sheet, SheetLine } from '../../files/sheet'
 import { textOf } from '../../files/text'
 import { UnreadableFile } from '../../files/unreadable'
 import { workbookSheets } from '../../files/workbook'

@@ -123,7 +123,9 @@ it.each([
 
 it('reads a card’s remaining balance, and whether a code or customer has been deactivated', () => {
   const left = (text: string) =>
-    read(text).entries.map(entry => ('isCancelled' in entry ? 'off' : 'balanceMinor' in entry && entry.balanceMinor))
+    read(text).entries.map(entry =>
+      'isCancelled' in entry ? 'off' : 'balanceMinor' in entry && entry.balanceMinor,
+    )
   const states = 'Gift card,Amount,Status\nA1,50,Unused\nA2,25,Redeemed\nA3,20,Partially redeemed\n'
   expect([left(states), read(states).reasons]).toEqual([[50_00, 0], ['4 no-balance']])
   expect(left('Gift card,Value,Amount used,Active\nA1,50,30.00,Yes\nA2,40,0.00,No\nA3,9,0.00,Yes\n')).toEqual(

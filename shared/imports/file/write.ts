@@ -8,7 +8,10 @@ import type { VenueTerms } from '../venue-terms'
 import { performanceOf, placeOf } from './tickets/names'
 
 type ExportCell = string | number | undefined
-type ExportColumn<K extends ImportKind> = [heading: string, cell: (entry: ImportEntry<K>, venue: VenueTerms) => ExportCell]
+type ExportColumn<K extends ImportKind> = [
+  heading: string,
+  cell: (entry: ImportEntry<K>, venue: VenueTerms) => ExportCell,
+]
 
 const local = (instant: string | undefined, { timeZone }: VenueTerms) =>
   instant && localAt(Date.parse(instant), timeZone).replace('T', ' ')

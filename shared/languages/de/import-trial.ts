@@ -1,5 +1,5 @@
 import { count, counted } from './format'
-import { type TranslatedQuestionTexts, rows, ticketQuestions } from './import-ticket-questions'
+import { rows, type TranslatedQuestionTexts, ticketQuestions } from './import-ticket-questions'
 
 const shows = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
 

@@ -1,7 +1,10 @@
 import type { ImportRejectionReason } from '../../imports/file/rejection'
 
 /** Why the import preview rejects a row. */
-export const rejected: Record<ImportRejectionReason, (value: string, buyer: string, other: string) => string> = {
+export const rejected: Record<
+  ImportRejectionReason,
+  (value: string, buyer: string, other: string) => string
+> = {
   cut: () => 'The file breaks off in this row. Save or download it again.',
   'more-cells': value => `It has more cells than there are headings, such as “${value}”.`,
   'no-name': () => 'It has no name.',

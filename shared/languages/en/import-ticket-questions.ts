@@ -4,7 +4,10 @@ import { counted } from './format'
 
 /** `ask` takes the number of affected rows and the value in question. */
 export type ImportQuestionTexts = {
-  [Id in ImportQuestionId]: { ask(n: number, about?: string): string; answers: Record<ImportAnswerTo<Id>, string> }
+  [Id in ImportQuestionId]: {
+    ask(n: number, about?: string): string
+    answers: Record<ImportAnswerTo<Id>, string>
+  }
 }
 
 export const rows = (n: number) => counted(n, 'row')

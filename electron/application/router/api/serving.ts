@@ -1,5 +1,5 @@
 import type { ApiKey } from '#shared/api/api-keys'
-import type { ApiOutput, ApiInput, OperationName } from '#shared/api/http/index'
+import type { ApiInput, ApiOutput, OperationName } from '#shared/api/http/index'
 import type { ApiAttempt } from '../../../services/api/calls'
 import type { Api } from '../../../services/api/service'
 import type { Services } from '../../capabilities'

@@ -91,7 +91,9 @@ export function told(error: unknown): { status: number; body: ErrorBody } {
   if (!usual && !own[code]) return told(new ORPCError('FAILED'))
   const details = publicData(data)
   const instead =
-    ofSituation[String(details.situation)] ?? own[code] ?? (forPrograms as ApiErrorTexts)[code]?.(details as never)
+    ofSituation[String(details.situation)] ??
+    own[code] ??
+    (forPrograms as ApiErrorTexts)[code]?.(details as never)
   // The counter's message may need data that has been removed.
   const { what = '', next = '' } =
     instead?.what && instead.next ? instead : { ...usual?.(details as never), ...instead }

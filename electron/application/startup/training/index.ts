@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import { messageIn } from '#shared/languages/coded'
+import { endLeftovers } from '../../../cluster/etcd/local/leftovers'
+import type { Log } from '../../../platform/logging/log'
+import { rm } from '../../../platform/os/file-system'
 import type { Practice, Training } from '../../router'
 import type { AppOptions } from '../options'
-import { endLeftovers } from '../../../cluster/etcd/local/leftovers'
-import { type Log } from '../../../platform/logging/log'
-import { rm } from '../../../platform/os/file-system'
 import type { OpenPractice } from './start-practice'
 
 /** How long a training session survives with no window. Long enough for a reload or a dropped connection. */

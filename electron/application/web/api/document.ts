@@ -1,4 +1,5 @@
 import { STATUS_CODES } from 'node:http'
+import { isDeepStrictEqual } from 'node:util'
 import { type OpenAPI, OpenAPIGenerator } from '@orpc/openapi'
 import { ZodToJsonSchemaConverter } from '@orpc/zod/zod4'
 import {
@@ -11,8 +12,6 @@ import {
 import { errorBody } from '#shared/api/http/errors'
 import { type ApiOperation, apiContract, apiOperations } from '#shared/api/http/index'
 import { apiPrefix } from '#shared/api/venue-server'
-import { isDeepStrictEqual } from 'node:util'
-
 
 const idempotencyKey = {
   name: 'Idempotency-Key',

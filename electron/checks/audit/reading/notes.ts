@@ -10,7 +10,10 @@ export interface Notebook {
 }
 
 /** Collects the facts that the rules need from one value, and runs the checks that need the whole value. */
-type FactCollector<Value> = (read: DecodedRecord<Value>, book: Notebook) => Iterable<AuditViolation> | undefined
+type FactCollector<Value> = (
+  read: DecodedRecord<Value>,
+  book: Notebook,
+) => Iterable<AuditViolation> | undefined
 
 /** A `Note` paired with the name of the kind it handles. */
 export type NamedNote = [kindName: string, note: FactCollector<unknown>]

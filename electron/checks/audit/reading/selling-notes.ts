@@ -2,7 +2,7 @@ import type { Order as StoredOrder, TicketLine } from '#shared/orders/order'
 import { keyspace, seatLeftFor } from '../../../data/keyspace'
 import { violationsOf } from '../rule'
 import { orderRules } from '../rules'
-import { claimKeyOf, type AuditTicketLine, type AuditOrder, type AuditClaimOwner } from './facts'
+import { type AuditClaimOwner, type AuditOrder, type AuditTicketLine, claimKeyOf } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { DecodedRecord } from './read'
 import { noteShiftCash } from './restore-notes'
@@ -77,7 +77,10 @@ export const sellingNotes: NamedNote[] = [
   }),
 ]
 
-function lineOf({ eventId, areaId, slot, ticketType, priceType }: TicketLine, { shared }: Notebook): AuditTicketLine {
+function lineOf(
+  { eventId, areaId, slot, ticketType, priceType }: TicketLine,
+  { shared }: Notebook,
+): AuditTicketLine {
   return {
     eventId: shared(eventId),
     areaId: shared(areaId),

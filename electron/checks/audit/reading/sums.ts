@@ -15,7 +15,12 @@ export const turnoverOf = ({ tickets, goods, feesMinor }: PostingFigures): numbe
   sumOf(tickets) + sumOf(goods) + feesMinor
 
 /** Adds the amounts, multiplied by `sign`, to the totals for `id`. Totals that reach zero are dropped to save memory. */
-export function addTo<Id>(all: Map<Id, AuditTotals | null>, id: Id, sign: 1 | -1, amounts: NamedAmounts): void {
+export function addTo<Id>(
+  all: Map<Id, AuditTotals | null>,
+  id: Id,
+  sign: 1 | -1,
+  amounts: NamedAmounts,
+): void {
   if (all.get(id) === null) return
   const sums = all.get(id) ?? {}
   for (const [name, amount] of amounts) if (amount !== 0) sums[name] = (sums[name] ?? 0) + sign * amount
@@ -90,11 +95,15 @@ export function* moneyOf({ status, payments: every, refunds: all }: Order): Name
     yield [method, amountMinor + roundingMinor]
     yield ['rounding', roundingMinor]
   }
-  for (const { method, amountMinor, roundingMinor = 0 } of refunds.filter(refund => refund.status !== 'due')) {
+  for (const { method, amountMinor, roundingMinor = 0 } of refunds.filter(
+    refund => refund.status !== 'due',
+  )) {
     yield [method, -amountMinor - roundingMinor]
     yield ['rounding', -roundingMinor]
   }
   // A deposit taken by the previous system becomes turnover in this one.
-  const used = every.filter(payment => payment.status === 'captured' && (payment.isDeposit || !isElsewhere(payment)))
+  const used = every.filter(
+    payment => payment.status === 'captured' && (payment.isDeposit || !isElsewhere(payment)),
+  )
   if (status === 'sold' || status === 'void') yield ['turnover', sumOf(used) - sumOf(refunds)]
 }

@@ -67,7 +67,9 @@ const movementRecord: AuditRule<Facts> = {
   name: 'movement-record',
   *findings({ drawers: { movements, movementRecords } }) {
     const unmatched = new Map(
-      movements.flatMap(movement => (movement.text ? [[`${movement.number} ${movement.text}`, movement.key]] : [])),
+      movements.flatMap(movement =>
+        movement.text ? [[`${movement.number} ${movement.text}`, movement.key]] : [],
+      ),
     )
     for (const { key, number, text } of movementRecords)
       if (!unmatched.delete(`${number} ${text}`))

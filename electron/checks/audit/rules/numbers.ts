@@ -4,7 +4,7 @@ import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../../data/keyspace'
 import type { Facts, Skipped } from '../reading/facts'
 import type { DecodedRecord } from '../reading/read'
-import type { RuleFinding, AuditRule } from '../rule'
+import type { AuditRule, RuleFinding } from '../rule'
 
 /** `T03-000123`: the till and its order number. */
 const orderNumberForm = /^(.+)-((?!0+$)\d{6,})$/

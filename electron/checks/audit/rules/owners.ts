@@ -1,5 +1,12 @@
 import { coded } from '#shared/languages/coded'
-import { type AuditClaim, claimKeyOf, type Facts, type AuditTicketLine, ownerAt, ownersOf } from '../reading/facts'
+import {
+  type AuditClaim,
+  type AuditTicketLine,
+  claimKeyOf,
+  type Facts,
+  ownerAt,
+  ownersOf,
+} from '../reading/facts'
 import type { AuditRule } from '../rule'
 
 const isAt = (claim: AuditClaim) => (line: AuditTicketLine) =>

@@ -1,6 +1,6 @@
 import { coded } from '#shared/languages/coded'
 import { keyspace, noEvent } from '../../../data/keyspace'
-import { type Facts, type AuditOrder, purchaseText } from '../reading/facts'
+import { type AuditOrder, type Facts, purchaseText } from '../reading/facts'
 import type { AuditRule } from '../rule'
 
 const purchaseIndex: AuditRule<Facts> = {

@@ -30,7 +30,10 @@ type AccessFlagValues = { readonly [name in keyof typeof accessOptions]?: string
  * Reads the cluster connection settings from the flags, falling back to the environment. Files are read immediately.
  * @throws AccessFailure naming the flag or variable, and the file
  */
-export function givenAccess(flags: AccessFlagValues, environment: NodeJS.ProcessEnv = process.env): ClusterAccess {
+export function givenAccess(
+  flags: AccessFlagValues,
+  environment: NodeJS.ProcessEnv = process.env,
+): ClusterAccess {
   const find = (name: keyof typeof accessOptions): SourcedSetting | undefined => {
     const flag = flags[name]
     if (typeof flag === 'string') return { by: `--${name}`, text: flag }

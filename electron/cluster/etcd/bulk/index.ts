@@ -2,7 +2,7 @@ import { setImmediate as immediate } from 'node:timers/promises'
 import type { Connection, Op } from '../model'
 import { absent, get, put, valueAt } from '../txn'
 import { drawnAhead } from './ahead'
-import { batchesOf, type BulkEntry } from './batches'
+import { type BulkEntry, batchesOf } from './batches'
 import { sendUntilAnswered } from './patient'
 
 export type { BulkEntry } from './batches'
@@ -112,7 +112,8 @@ async function create(
   })
   const values = batch.map((_, index) => valueAt(found.results, index)?.value)
   if (batch.every(({ value }, index) => value === values[index])) return false
-  const isOther = ({ value }: BulkEntry, index: number) => values[index] !== undefined && values[index] !== value
+  const isOther = ({ value }: BulkEntry, index: number) =>
+    values[index] !== undefined && values[index] !== value
   const taken = batch.find(isOther) ?? batch.find((_, index) => values[index] !== undefined)
   if (taken) throw new KeyTaken(taken.key)
   // The conflicting key was deleted in the meantime.

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { promisedMs } from '../../../tools/testing/patience'
 import {
   demandSignIn,
+  type EtcdUsers,
   type SecuredNode,
   startSecuredNode,
-  type EtcdUsers,
 } from '../../../tools/testing/secured-node'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 import type { Credentials } from '../access/model'

@@ -1,5 +1,5 @@
 import protobuf from 'protobufjs/minimal.js'
-import type { KeyValueChange, KeyValue, RangeResult } from '../model'
+import type { KeyValue, KeyValueChange, RangeResult } from '../model'
 
 /** etcd's WatchResponse, converted to the types in model.ts. */
 export interface WatchMessage {
@@ -81,7 +81,9 @@ export function answerReaders(namespace: string) {
     }
     if (!kv) throw new Error('etcd told of a change without its key')
     const { key, modRevision: revision } = kv
-    const read: KeyValueChange = isDelete ? { type: 'delete', key, revision } : { type: 'put', key, kv, revision }
+    const read: KeyValueChange = isDelete
+      ? { type: 'delete', key, revision }
+      : { type: 'put', key, kv, revision }
     return former ? { ...read, former } : read
   }
 

@@ -1,10 +1,9 @@
+import { Etcd3, type IRangeRequest } from 'etcd3'
 import type { Log } from '../../../platform/logging/log'
 import type { Credentials } from '../access/model'
 import { ClusterFailure } from '../model'
-import { Etcd3, type IRangeRequest } from 'etcd3'
-import { type GrpcCallOptions, decodedBy } from './client'
 import { classify } from './classify'
-import { clientOptions } from './client'
+import { clientOptions, decodedBy, type GrpcCallOptions } from './client'
 import { limits } from './limits'
 import { StreamClient } from './stream-client'
 

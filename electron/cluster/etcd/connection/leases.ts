@@ -48,7 +48,11 @@ async function signInAgain(host: Host, call: GrpcCallOptions): Promise<void> {
 }
 
 /** etcd renews leases only over a stream. This stream carries a single request and its answer. */
-async function renewOnce(host: Host, leaseId: string, call: GrpcCallOptions): Promise<ILeaseKeepAliveResponse> {
+async function renewOnce(
+  host: Host,
+  leaseId: string,
+  call: GrpcCallOptions,
+): Promise<ILeaseKeepAliveResponse> {
   const stream = await host.calls.leaseClient.leaseKeepAlive(call)
   return new Promise((resolve, reject) => {
     stream.on('error', reject)

@@ -24,26 +24,21 @@ it.each<[string, Txn, string]>([
     { compare: [], success: [...puts(2), ...puts(1)] },
     '0 compares, then 3 put, else nothing',
   ],
-])(
-  'a malformed request (%s) is logged with its structure but not its content',
-  async (_, txn, shape) => {
-    const lines: string[] = []
-    const log = pino(
-      new Writable({
-        write(line, _encoding, done) {
-          lines.push(String(line))
-          done()
-        },
-      }),
-    )
-    const { endpoints, freshNamespace } = await workerCluster()
-    const connection = connect({ endpoints, namespace: freshNamespace(), seed: 'T01', log })
-    await expect(connection.txn(txn)).rejects.toMatchObject({ kind: 'refused', reason: 'malformed' })
-    connection.close()
-    const told = lines
-      .map(line => JSON.parse(line))
-      .filter(one => one['event.action'] === 'request-malformed')
-    expect(told).toMatchObject([{ level: 50, shape }])
-    expect(lines.join()).not.toContain('secret')
-  },
-)
+])('a malformed request (%s) is logged with its structure but not its content', async (_, txn, shape) => {
+  const lines: string[] = []
+  const log = pino(
+    new Writable({
+      write(line, _encoding, done) {
+        lines.push(String(line))
+        done()
+      },
+    }),
+  )
+  const { endpoints, freshNamespace } = await workerCluster()
+  const connection = connect({ endpoints, namespace: freshNamespace(), seed: 'T01', log })
+  await expect(connection.txn(txn)).rejects.toMatchObject({ kind: 'refused', reason: 'malformed' })
+  connection.close()
+  const told = lines.map(line => JSON.parse(line)).filter(one => one['event.action'] === 'request-malformed')
+  expect(told).toMatchObject([{ level: 50, shape }])
+  expect(lines.join()).not.toContain('secret')
+})

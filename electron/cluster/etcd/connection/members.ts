@@ -1,9 +1,8 @@
 import type { MemberStatus } from '../model'
 import { classify } from './classify'
+import type { GrpcCallOptions } from './client'
 import type { Host } from './host'
 import { limits } from './limits'
-import { type GrpcCallOptions } from './client'
-
 
 /** How long to cache a member's answer about this user's permissions, which may change. */
 const askAgainMs = 60_000

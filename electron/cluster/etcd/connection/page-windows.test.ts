@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { v4, v7 } from 'uuid'
 import { describe, expect, it } from 'vitest'
-import { pageWindows, type KeyWindow } from './page-windows'
+import { type KeyWindow, pageWindows } from './page-windows'
 
 /** Reads all keys in pages, as etcd would return them. `counted` is the total number of keys that etcd would count. */
 function readAll(keys: readonly string[], prefix: string, pageSize: number) {

@@ -7,7 +7,7 @@ import type {
   ITxnRequest,
   ITxnResponse,
 } from 'etcd3'
-import type { Compare, KeyValue, Op, OpResult, RangeResult, Txn, TxnResult, KeyWrite } from '../model'
+import type { Compare, KeyValue, KeyWrite, Op, OpResult, RangeResult, Txn, TxnResult } from '../model'
 
 const operators = { '=': 'Equal', '!=': 'NotEqual', '<': 'Less', '>': 'Greater' } as const
 const targets = { create: 'Create', mod: 'Mod', version: 'Version' } as const

@@ -1,8 +1,8 @@
 import type { ClusterFinding } from '#shared/cluster/contract'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
-import { countsOverMs } from './pace'
 import type { MonitoredNode } from './node'
+import { countsOverMs } from './pace'
 
 /**
  * The thresholds of etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`): 99th percentiles in milliseconds, counts
@@ -30,7 +30,11 @@ type ObservedNode = Pick<MonitoredNode, 'name' | 'status' | 'pace'>
  * @param onPurpose how many of the recent leader changes were requested
  * @returns the node's current problems
  */
-function findingsOf({ status, pace }: ObservedNode, all: readonly ObservedNode[], onPurpose: number): ClusterFinding[] {
+function findingsOf(
+  { status, pace }: ObservedNode,
+  all: readonly ObservedNode[],
+  onPurpose: number,
+): ClusterFinding[] {
   // This terminal cannot query the member, which does not mean that it is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]

@@ -157,26 +157,36 @@ describe.skipIf(onWindows)('an etcd that is older than the data (Windows cannot 
   })
 })
 
-describe.skipIf(onWindows)('an etcd that is newer than this application (Windows cannot run shell scripts)', () => {
-  const refusing = (word: string, complaint: string) =>
-    `case "$*" in *${word}*) echo '${complaint}' >&2; echo Usage: >&2; exit 2 ;; esac`
-  const withoutFlag = (flag: string) => refusing(`--${flag}=`, `flag provided but not defined: -${flag}`)
-  const withoutGate = (gate: string) =>
-    refusing(gate, `invalid value "${gate}=true" for flag -feature-gates: unrecognized feature gate: ${gate}`)
+describe.skipIf(onWindows)(
+  'an etcd that is newer than this application (Windows cannot run shell scripts)',
+  () => {
+    const refusing = (word: string, complaint: string) =>
+      `case "$*" in *${word}*) echo '${complaint}' >&2; echo Usage: >&2; exit 2 ;; esac`
+    const withoutFlag = (flag: string) => refusing(`--${flag}=`, `flag provided but not defined: -${flag}`)
+    const withoutGate = (gate: string) =>
+      refusing(
+        gate,
+        `invalid value "${gate}=true" for flag -feature-gates: unrecognized feature gate: ${gate}`,
+      )
 
-  it('runs without a feature gate and a setting that it no longer supports, but with all the others', async () => {
-    const binary = await realAs('3.8.0', withoutGate('LeaseCheckpointPersist'), withoutFlag('host-whitelist'))
-    await start({ dataDir: freshFolder(), binary })
-    expect(readFileSync(`${binary.path}.line`, 'utf8').trim().split(' ')).toEqual(
-      expect.arrayContaining(['--feature-gates=LeaseCheckpoint=true', '--enable-grpc-gateway=false']),
-    )
-  })
-
-  it('is not started if it does not support the data folder flag', async () => {
-    const binary = await realAs('4.0.0', withoutFlag('data-dir'))
-    await expect(start({ dataDir: freshFolder(), binary })).rejects.toMatchObject({
-      reason: 'etcd-unfit',
-      message: expect.stringMatching(/^etcd 4\.0\.0 is too new .* does not support --data-dir\./),
+    it('runs without a feature gate and a setting that it no longer supports, but with all the others', async () => {
+      const binary = await realAs(
+        '3.8.0',
+        withoutGate('LeaseCheckpointPersist'),
+        withoutFlag('host-whitelist'),
+      )
+      await start({ dataDir: freshFolder(), binary })
+      expect(readFileSync(`${binary.path}.line`, 'utf8').trim().split(' ')).toEqual(
+        expect.arrayContaining(['--feature-gates=LeaseCheckpoint=true', '--enable-grpc-gateway=false']),
+      )
     })
-  })
-})
+
+    it('is not started if it does not support the data folder flag', async () => {
+      const binary = await realAs('4.0.0', withoutFlag('data-dir'))
+      await expect(start({ dataDir: freshFolder(), binary })).rejects.toMatchObject({
+        reason: 'etcd-unfit',
+        message: expect.stringMatching(/^etcd 4\.0\.0 is too new .* does not support --data-dir\./),
+      })
+    })
+  },
+)

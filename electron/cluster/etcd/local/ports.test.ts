@@ -20,7 +20,9 @@ afterEach(() => {
 
 const minutes = 60_000
 
-it('never picks a recently allocated port, even if nothing is listening on it', { timeout: 2 * minutes }, async () => {
+it('never picks a recently allocated port, even if nothing is listening on it', {
+  timeout: 2 * minutes,
+}, async () => {
   // By chance alone, two such allocations would have twelve ports in common.
   const ports = [...(await drawPorts(400)), ...(await drawPorts(400))]
   expect(new Set(ports).size).toBe(800)

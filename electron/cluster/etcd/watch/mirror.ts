@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Log } from '../../../platform/logging/log'
-import { type KeyValueChange, ClusterFailure, type Connection, type KeyValue } from '../model'
-import { type SnapshotSelector, type WatchSnapshot, takeSnapshot } from './snapshot'
+import { ClusterFailure, type Connection, type KeyValue, type KeyValueChange } from '../model'
+import { type SnapshotSelector, takeSnapshot, type WatchSnapshot } from './snapshot'
 import { type WatchEnd, watchOnce } from './watch-once'
 
 export interface MirrorOptions {
@@ -188,7 +188,9 @@ function pauseBeforeTry(tries: number): number {
 }
 
 /** Groups changes by revision. They must already be in revision order. */
-export function byRevision(changes: readonly KeyValueChange[]): [revision: number, changes: KeyValueChange[]][] {
+export function byRevision(
+  changes: readonly KeyValueChange[],
+): [revision: number, changes: KeyValueChange[]][] {
   const runs: [number, KeyValueChange[]][] = []
   for (const change of changes) {
     const last = runs.at(-1)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { drawPorts } from '../../etcd/local'
 import { readOrDrawCluster } from '../../etcd/local/cluster-file'
 import { identityIn, writeRecord } from '../record'
-import { type RosterEntry, generationOf, type Roster } from '../rules/roster'
+import { generationOf, type Roster, type RosterEntry } from '../rules/roster'
 import { type Joined, joinedIn } from './join'
 
 /** Writes the first roster for a venue whose embedded cluster has one node. That node keeps its ports and its data. */

@@ -6,7 +6,7 @@ import { isAtLeast } from '../../etcd/local/obtain/versions'
 import type { AgentHandshake } from '../network/door'
 import { commonEtcd } from '../node/program'
 import type { NodeAgentDependencies } from '../parts'
-import { type RosterEntry, entryOf, withKeepsData } from '../rules/roster'
+import { entryOf, type RosterEntry, withKeepsData } from '../rules/roster'
 import type { JoinWelcome } from './welcome'
 
 const wrongSecretsAtMost = 5

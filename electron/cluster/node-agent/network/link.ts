@@ -5,7 +5,7 @@ import { linesOf, sendLine } from '../../../platform/processes/lines'
 import type { NodeAgentDependencies } from '../parts'
 import { entryOf } from '../rules/roster'
 import { type AgentReport, word } from '../rules/word'
-import { knock, type Met, type AgentHandshake, type AgentRun, type AgentRoute, way } from './door'
+import { type AgentHandshake, type AgentRoute, type AgentRun, knock, type Met, way } from './door'
 
 /** A computer that sends nothing for this long is off, asleep or at a different address. */
 export const silenceMs = 3_000

@@ -5,9 +5,9 @@ import { readLine, sendLine } from '../../../platform/processes/lines'
 import type { NodeAgentDependencies } from '../parts'
 import { entryOf, idsIn, merged, withStruck } from '../rules/roster'
 import { nameIn } from '../rules/view'
-import { furthestOfBoth, type AgentReport } from '../rules/word'
-import { knock, type Met, type AgentHandshake, type AgentRun, run } from './door'
-import { Link, type AgentMessage, silenceMs } from './link'
+import { type AgentReport, furthestOfBoth } from '../rules/word'
+import { type AgentHandshake, type AgentRun, knock, type Met, run } from './door'
+import { type AgentMessage, Link, silenceMs } from './link'
 
 const reply = z.discriminatedUnion('is', [
   run.extend({ is: z.literal('link') }),

@@ -24,7 +24,10 @@ export async function moveIn(folder: string, from: string, home: string): Promis
  * Takes over the first computer's node from its application. @throws LocalClusterFailure if the application is still
  * running the node
  */
-export async function adopt({ dataDir, folder, memory, log }: NodeAgentDependencies, home: string): Promise<void> {
+export async function adopt(
+  { dataDir, folder, memory, log }: NodeAgentDependencies,
+  home: string,
+): Promise<void> {
   const { adopts } = memory.now
   if (adopts === undefined) return
   await endLeftovers(join(dataDir, 'etcd', 'processes.json'), log)

@@ -23,7 +23,8 @@ export function nodeAt(roster: Roster, id: string, name = id): LocalNodeConfig {
 }
 
 /** Stops a node that a killed node agent left running. */
-export const endLeftNode = ({ folder, log }: NodeAgentDependencies) => endLeftovers(join(folder, 'processes.json'), log)
+export const endLeftNode = ({ folder, log }: NodeAgentDependencies) =>
+  endLeftovers(join(folder, 'processes.json'), log)
 
 export type NodeProcess = Awaited<ReturnType<typeof startNode>>
 

@@ -11,7 +11,10 @@ import type { OwnNode } from './own-node'
  * @returns a function that performs one step. It throws if etcd rejects the step, as it does for a few seconds after each
  * change.
  */
-export function steering({ identity, memory, sight, log }: NodeAgentDependencies, node: OwnNode): () => Promise<void> {
+export function steering(
+  { identity, memory, sight, log }: NodeAgentDependencies,
+  node: OwnNode,
+): () => Promise<void> {
   /**
    * The leadership term in which the roster was last compared with etcd. An earlier leader may have died in the middle of
    * a step.

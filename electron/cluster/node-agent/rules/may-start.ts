@@ -1,4 +1,4 @@
-import { idsIn, type RosterMember, memberOf, votersIn } from './roster'
+import { idsIn, memberOf, type RosterMember, votersIn } from './roster'
 import { isRunning, type Sight } from './word'
 
 /** If the computer was off for less than these times, a failover is unlikely to have happened. */
@@ -15,7 +15,11 @@ export interface LastRun {
  * sales.
  * @param index the end of its log, or undefined if there is no log for this member
  */
-export function isWhole({ reached }: Sight, { memberId, votes }: RosterMember, index: number | undefined): boolean {
+export function isWhole(
+  { reached }: Sight,
+  { memberId, votes }: RosterMember,
+  index: number | undefined,
+): boolean {
   const noted = reached[memberId] ?? 0
   return index === undefined ? !votes && noted === 0 : index >= noted
 }

@@ -62,7 +62,11 @@ export function leaderIn(sight: Sight): string | undefined {
   return leading.sort((a, b) => termOf(b) - termOf(a))[0]
 }
 
-export function furthestOfBoth(roster: Roster, local: ReachedPosition, heard: ReachedPosition): ReachedPosition {
+export function furthestOfBoth(
+  roster: Roster,
+  local: ReachedPosition,
+  heard: ReachedPosition,
+): ReachedPosition {
   const furthest = (memberId: string) => Math.max(local[memberId] ?? 0, heard[memberId] ?? 0)
   return Object.fromEntries(
     roster.generation.members.list.map(({ memberId }) => [memberId, furthest(memberId)]),

@@ -12,7 +12,10 @@ export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
   return [
     ...taken.map(payment => takenRow(order, payment, momentOf)),
     ...returned.map(refund => {
-      const step = stepOf(order, (refund.dueSince && payingStep(order.steps, refund.at)) || refund.operationId)
+      const step = stepOf(
+        order,
+        (refund.dueSince && payingStep(order.steps, refund.at)) || refund.operationId,
+      )
       return rowOf(
         order,
         refund,

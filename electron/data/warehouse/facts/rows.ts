@@ -10,9 +10,9 @@ import { orderStates } from '#shared/orders/order-states'
 import { rivalsIn } from '#shared/selling/rivals'
 import {
   type Aggregate,
+  type AuditedAction,
   type Claim,
   type ClosedMonth,
-  type AuditedAction,
   keyspace,
   type StoredBasket,
   type StoredOrder,

@@ -269,7 +269,9 @@ describe('the movements of an order', () => {
           const refundsPaid = order.refunds.filter(({ status }) => status !== 'due')
           const expected = capturedMinor(order) - sum(refundsPaid.map(({ amountMinor }) => amountMinor))
           expect(sum(facts.tickets.map(row => row.paid_minor))).toBe(expected)
-          expect(paidMinor(order)).toBe(capturedMinor(order) - sum(order.refunds.map(refund => refund.amountMinor)))
+          expect(paidMinor(order)).toBe(
+            capturedMinor(order) - sum(order.refunds.map(refund => refund.amountMinor)),
+          )
           expect(sum(facts.payments.map(row => row.amount_minor))).toBe(expected)
           expect(sum(facts.tickets.map(row => row.quantity))).toBe(keptLines(order).length)
           if (keptLines(order).length === 0) expect(sum(facts.tickets.map(row => row.discount_minor))).toBe(0)

@@ -1,11 +1,19 @@
-import { type DuckDBConnection, type DuckDBPreparedStatement, StatementType } from '@duckdb/node-api'
+import {
+  type DuckDBConnection,
+  DuckDBDecimalValue,
+  type DuckDBPreparedStatement,
+  DuckDBTypeId,
+  type DuckDBValueConverter,
+  JSDuckDBValueConverter,
+  type Json,
+  JsonDuckDBValueConverter,
+  StatementType,
+} from '@duckdb/node-api'
 import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import type { QueryAnswer } from '#shared/reports/contract'
+import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
-import { DuckDBDecimalValue, DuckDBTypeId, type DuckDBValueConverter, JSDuckDBValueConverter, type Json, JsonDuckDBValueConverter } from '@duckdb/node-api'
-import { type ReportValue } from '#shared/reports/value'
-
 
 const { TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ, FLOAT, INTERVAL } = DuckDBTypeId
 const instants = new Set([TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ])

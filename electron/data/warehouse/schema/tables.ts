@@ -18,9 +18,9 @@ import {
   minor,
   optional,
   type RowOf,
-  type WarehouseTable,
   table,
   text,
+  type WarehouseTable,
 } from './column'
 import { ofOrder, when, who } from './common'
 

@@ -49,7 +49,11 @@ export function createPopulation(settings: PopulateSettings, passwordHash: strin
     })
   }
 
-  function* purchaseEntries(open: readonly EventOnSale[], share: Share, random: Random): Generator<BulkEntry> {
+  function* purchaseEntries(
+    open: readonly EventOnSale[],
+    share: Share,
+    random: Random,
+  ): Generator<BulkEntry> {
     const { fromMs, untilMs } = share.span(Date.parse(settings.from), Date.parse(settings.to))
     const [first, last] = share.range(purchases)
     for (let index = first; index < last; index++) {

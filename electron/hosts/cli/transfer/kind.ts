@@ -2,7 +2,9 @@ import type { CliCommand, Invocation } from '../command'
 
 /** Something that `import` reads and `export` writes. */
 export interface TransferKind {
-  import: Pick<CliCommand, 'help' | 'options'> & { run(path: string, invocation: Invocation): Promise<Imported> }
+  import: Pick<CliCommand, 'help' | 'options'> & {
+    run(path: string, invocation: Invocation): Promise<Imported>
+  }
   export: Pick<CliCommand, 'help'> & {
     /** Whether an ID argument precedes FILE. */
     takesId: boolean

@@ -15,7 +15,10 @@ type TransferDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock'
 export const notSetUp = 'The venue has not been set up yet. Start the application and enter the venue’s name.'
 
 /** Runs `work` with the dependencies of a till's services. @throws CommandFailure instead of a refusal */
-export function withReplica<T>(access: ClusterAccessOptions, work: (parts: TransferDependencies) => Promise<T>): Promise<T> {
+export function withReplica<T>(
+  access: ClusterAccessOptions,
+  work: (parts: TransferDependencies) => Promise<T>,
+): Promise<T> {
   return withCluster(access, async (connection, log) => {
     // Fail early: a replica would wait forever for an unreachable cluster.
     await connection.get('venue:')

@@ -10,7 +10,8 @@ const browsers = [
 ]
 
 const systemRoot = process.env.SystemRoot ?? 'C:\\Windows'
-const localData = ({ environment, home }: OsUser) => environment.LOCALAPPDATA ?? join(home(), 'AppData\\Local')
+const localData = ({ environment, home }: OsUser) =>
+  environment.LOCALAPPDATA ?? join(home(), 'AppData\\Local')
 const roamingData = ({ environment, home }: OsUser) => environment.APPDATA ?? join(home(), 'AppData\\Roaming')
 
 export const startMenu = (user: OsUser) => join(roamingData(user), 'Microsoft\\Windows\\Start Menu\\Programs')

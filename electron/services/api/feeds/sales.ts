@@ -56,7 +56,10 @@ async function reached(warehouse: SalesFeedWarehouse, revision: number): Promise
 type SalesFeedPeriod = Pick<ReportFilter, 'from' | 'until'>
 
 /** Splits a period into shorter ones with no gaps. @param days the period's rows from the `by-day` report */
-export function periodsOf({ from, until }: SalesFeedPeriod, days: readonly ReportValue[][]): SalesFeedPeriod[] {
+export function periodsOf(
+  { from, until }: SalesFeedPeriod,
+  days: readonly ReportValue[][],
+): SalesFeedPeriod[] {
   const starts = [from]
   let tickets = 0
   for (const [day, ofDay] of days) {

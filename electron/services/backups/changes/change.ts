@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import type { Order } from '#shared/orders/order'
 import type { KeyWrite } from '../../../cluster/etcd/model'
-import { keyspace, kindOf, type RestoreEpoch, type AggregateTraits } from '../../../data/keyspace'
+import { type AggregateTraits, keyspace, kindOf, type RestoreEpoch } from '../../../data/keyspace'
 import { chainHash } from '../../../data/keyspace/audit-chain'
 import { orderIdIn, orderIn } from '../../orders'
 
@@ -40,7 +40,8 @@ export const isPartOf = (
 ): boolean => eraId === restoreEpoch.eraId || revision <= (restoreEpoch.past[eraId] ?? 0)
 
 /** A key kind from a later release defaults to the safest recovery mode. */
-export const comesBack = (key: string): AggregateTraits['comesBack'] => kindOf(key)?.traits.comesBack ?? 'with-trail'
+export const comesBack = (key: string): AggregateTraits['comesBack'] =>
+  kindOf(key)?.traits.comesBack ?? 'with-trail'
 
 /** A key's value for journalling purposes: a place that is only held counts as available. */
 export function lasting(key: string, state: KeyWrite['now']): string | undefined {

@@ -4,15 +4,15 @@ import { keyspace, kindAndParts, type RestoreEpoch } from '../../../data/keyspac
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
 import {
-  type JournalledChange,
   fingerprint,
   holdsOrder,
   idOf,
   isPartOf,
+  type JournalledChange,
+  type JournalledWrite,
   ordersOf,
   originalsOf,
   valuesOf,
-  type JournalledWrite,
 } from './change'
 
 const { user, email, audit, outbox } = keyspace

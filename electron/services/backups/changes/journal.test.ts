@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { linesOf, openJournalFile } from '../../../platform/files/journal-file'
 import { quietLog } from '../../../tools/testing/log'
-import { type JournalledChange, inReplayOrder } from './change'
+import { inReplayOrder, type JournalledChange } from './change'
 import { openChangeJournal } from './journal'
 
 function newFolder(): string {

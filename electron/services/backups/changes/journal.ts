@@ -8,7 +8,7 @@ import { type JournalFile, linesOf, openJournalFile } from '../../../platform/fi
 import { rewriteLines } from '../../../platform/files/rewrite-lines'
 import type { Log } from '../../../platform/logging/log'
 import { mkdir, rm } from '../../../platform/os/file-system'
-import { type JournalledChange, idOf } from './change'
+import { idOf, type JournalledChange } from './change'
 
 /** `watched`: the till's watch had delivered all revisions up to this one. */
 export type ChangeJournalLine = JournalledChange & { watched?: number | undefined }

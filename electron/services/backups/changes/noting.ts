@@ -1,4 +1,4 @@
-import type { Connection, Txn, KeyWrite } from '../../../cluster/etcd/model'
+import type { Connection, KeyWrite, Txn } from '../../../cluster/etcd/model'
 import { fits, put, writesIn } from '../../../cluster/etcd/txn'
 import { keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import { comesBack } from './change'

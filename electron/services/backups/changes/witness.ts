@@ -35,7 +35,12 @@ interface WitnessOptions extends Uses<'connection' | 'clock'> {
   onDoubt(): void
 }
 
-export async function openWitness({ connection, clock, journal, onDoubt }: WitnessOptions): Promise<RevisionWitness> {
+export async function openWitness({
+  connection,
+  clock,
+  journal,
+  onDoubt,
+}: WitnessOptions): Promise<RevisionWitness> {
   let seen: WitnessedRevision | undefined
   let watched = { eraId: '', revision: 0 }
   let watch: { ending: AbortController; isLive: boolean } | undefined

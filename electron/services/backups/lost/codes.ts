@@ -79,7 +79,9 @@ function asSoldIn(order: Order | undefined, code: string): Pick<StoredGift, 'iss
 function spentFrom(code: string, order: Order | undefined): number {
   const { payments = [], refunds = [] } = order ?? {}
   const ofCard = (all: Order['payments' | 'refunds']) =>
-    sum(all.map(payment => (payment.method === 'gift' && payment.reference === code ? payment.amountMinor : 0)))
+    sum(
+      all.map(payment => (payment.method === 'gift' && payment.reference === code ? payment.amountMinor : 0)),
+    )
   return (
     ofCard(payments.filter(({ status }) => status === 'captured' || status === 'pending')) - ofCard(refunds)
   )

@@ -11,7 +11,11 @@ import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
 const { ledger: sequences } = keyspace
-const series: Record<string, keyof LastSequenceNumbers> = { '': 'lastOrder', R: 'lastReceipt', I: 'lastInvoice' }
+const series: Record<string, keyof LastSequenceNumbers> = {
+  '': 'lastOrder',
+  R: 'lastReceipt',
+  I: 'lastInvoice',
+}
 
 const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
 

@@ -19,7 +19,8 @@ export function originOf(states: OrderStates): Posting['origin'] {
   const isSale = !before && payments.some(({ paymentId }) => paymentId.startsWith(`${after.orderId}.`))
   const step = isSale
     ? undefined
-    : (steps.find(({ at }) => money.some(payment => payment.at === at)) ?? steps.findLast(({ shift }) => shift))
+    : (steps.find(({ at }) => money.some(payment => payment.at === at)) ??
+      steps.findLast(({ shift }) => shift))
   const { by: actor = after.seller, action = 'sale', at = madeAt(after) } = step ?? {}
   const numbers = parsed([...new Set(money.flatMap(({ receipt }) => receipt ?? []))])
   return { actor, action, at, receipts: numbers.map(({ terminalId, n }) => ({ terminalId, receipt: n })) }
@@ -30,10 +31,16 @@ export function lostCards(state: ReplicaState, { before, after }: OrderStates) {
   const cardsOf = ({ payments, refunds }: Order, sign: number) =>
     [
       ...payments.filter(({ status }) => status === 'captured' || status === 'refund-due'),
-      ...refunds.flatMap(refund => (refund.status === 'due' ? [] : { ...refund, amountMinor: -refund.amountMinor })),
+      ...refunds.flatMap(refund =>
+        refund.status === 'due' ? [] : { ...refund, amountMinor: -refund.amountMinor },
+      ),
     ]
       .filter(({ method, receipt }) => method === 'card' && receipt)
-      .map(payment => ({ ...takenAt(state, payment), at: payment.at, amountMinor: sign * payment.amountMinor }))
+      .map(payment => ({
+        ...takenAt(state, payment),
+        at: payment.at,
+        amountMinor: sign * payment.amountMinor,
+      }))
   const all = [...cardsOf(after, 1), ...(before ? cardsOf(before, -1) : [])]
   return merged(all, ['amountMinor'], payment => `${payment.terminalId} ${payment.at}`).filter(
     payment => payment.amountMinor !== 0,

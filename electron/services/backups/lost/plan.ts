@@ -1,9 +1,12 @@
+import { newId } from '#shared/base/ids'
 import { isAction } from '#shared/contract/actions'
+import { saySame, withSeatsMoved } from '#shared/moves/moved-tickets'
 import type { Order, OrderStep } from '#shared/orders/order'
-import { openCard } from '#shared/orders/order-rules'
+import { keptLines, openCard } from '#shared/orders/order-rules'
 import type { Compare, Connection, Op } from '../../../cluster/etcd/model'
 import { remove, unchanged } from '../../../cluster/etcd/txn'
 import { formatVersions } from '../../../data/keyspace'
+import { placeAt, type ReplicaState } from '../../../data/replica'
 import { reaches } from '../../../terminal/format-version'
 import type { Uses } from '../../../terminal/uses'
 import { orderKey } from '../../orders'
@@ -13,10 +16,6 @@ import { type Behind, requireOwnNumbers, sequencesBehind } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
 import { type LostOrderChanges, type LostRecord, lostSteps, type OrderStates } from './records'
-import { newId } from '#shared/base/ids'
-import { saySame, withSeatsMoved } from '#shared/moves/moved-tickets'
-import { keptLines } from '#shared/orders/order-rules'
-import { placeAt, type ReplicaState } from '../../../data/replica'
 import { onFreeStandingPlaces } from './standing'
 
 /** A recovery plan, excluding the writes for the order and its records. */
@@ -31,7 +30,10 @@ export interface LostSalePlan extends OrderStates {
  * Plans the recovery of a loss. It only reads, so the list can show the outcome in advance.
  * @throws Refusal `NOT_BROUGHT_BACK`
  */
-export async function planned(parts: Uses<'connection' | 'replica'>, loss: LostOrderChanges): Promise<LostSalePlan> {
+export async function planned(
+  parts: Uses<'connection' | 'replica'>,
+  loss: LostOrderChanges,
+): Promise<LostSalePlan> {
   const { connection, replica } = parts
   if (!loss.after) throw obstacle('unknown')
   const { before } = loss

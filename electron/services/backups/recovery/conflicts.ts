@@ -8,7 +8,7 @@ import type { ReplicaState } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
 import { orderIn, orderKey } from '../../orders'
 import { listLost, lostOrder, lostStep } from '../../selling'
-import { type JournalledChange, idOf, ordersOf, valuesOf } from '../changes/change'
+import { idOf, type JournalledChange, ordersOf, valuesOf } from '../changes/change'
 
 const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
 

@@ -5,7 +5,7 @@ import { limits } from '../../../cluster/etcd/connection/limits'
 import type { Connection } from '../../../cluster/etcd/model'
 import { maxOps, put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, type RestoreEpoch, restoreEpochKey } from '../../../data/keyspace'
-import { type JournalledChange, idOf, isPartOf } from '../changes/change'
+import { idOf, isPartOf, type JournalledChange } from '../changes/change'
 import type { ChangeJournal } from '../changes/journal'
 import type { EpochReading } from './restore-epoch'
 

@@ -15,13 +15,13 @@ import {
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
-  type JournalledChange,
   fingerprint,
   holdsOrder,
   idOf,
   inReplayOrder,
-  valuesOf,
+  type JournalledChange,
   type JournalledWrite,
+  valuesOf,
 } from '../changes/change'
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
 import { stamping } from '../changes/noting'
@@ -150,7 +150,11 @@ function stampOfErasure({ writes }: JournalledChange): Op[] {
   return erased.length > 0 ? [put(stamp.key('house'), stamp.encode({ erased }))] : []
 }
 
-function marksOf(change: JournalledChange, { is }: RecoveryVerdict, keys: ReadonlyMap<string, KeyValue>): Op[] {
+function marksOf(
+  change: JournalledChange,
+  { is }: RecoveryVerdict,
+  keys: ReadonlyMap<string, KeyValue>,
+): Op[] {
   const id = idOf(change)
   // An earlier recovery's mark may hold a booking.
   if (keys.has(recovered.key(id))) return []
@@ -169,7 +173,10 @@ function marksOf(change: JournalledChange, { is }: RecoveryVerdict, keys: Readon
 }
 
 /** Looks up the addresses that a change releases without naming them. */
-async function withAddresses({ connection }: ReplayOptions, change: JournalledChange): Promise<JournalledChange> {
+async function withAddresses(
+  { connection }: ReplayOptions,
+  change: JournalledChange,
+): Promise<JournalledChange> {
   const owners = change.writes.flatMap(({ key, was }) => (key === someAddress ? [was] : []))
   if (owners.length === 0) return change
   const freed = (await allUnder(connection, someAddress))
@@ -204,7 +211,11 @@ const comparedSinglyUpTo = 50
  * Compares asserting that the keys are unchanged since they were read, after `revision`. A large set of keys is compared
  * as one range per kind.
  */
-function asRead(writes: readonly JournalledWrite[], found: ReadonlyMap<string, KeyValue>, revision: number): Compare[] {
+function asRead(
+  writes: readonly JournalledWrite[],
+  found: ReadonlyMap<string, KeyValue>,
+  revision: number,
+): Compare[] {
   if (writes.length <= comparedSinglyUpTo)
     return writes.map(({ key }) => unchanged(key, found.get(key)?.modRevision ?? 0))
   const ranges = new Map<string | undefined, { key: string; rangeEnd: string }>()

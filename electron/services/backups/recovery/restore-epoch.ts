@@ -16,7 +16,10 @@ export interface EpochReading {
   wentBack: boolean
 }
 
-export async function readRestoreEpoch(connection: Connection, seen?: WitnessedRevision): Promise<EpochReading> {
+export async function readRestoreEpoch(
+  connection: Connection,
+  seen?: WitnessedRevision,
+): Promise<EpochReading> {
   const deadlineMs = limits.deadlineMs.read
   const {
     kvs: [kv],

@@ -8,10 +8,10 @@ import { laterOf } from '../restoring/lacks'
 import { handIn, lackedBy } from './hand-in'
 import { type ReplayOptions, replay } from './replay'
 import {
+  type EpochReading,
   firstRestoreEpoch,
   nextRestoreEpoch,
   owesJournal,
-  type EpochReading,
   writeRestoreEpoch,
 } from './restore-epoch'
 

@@ -1,15 +1,15 @@
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { keyspace, type RestoreEpoch } from '../../../data/keyspace'
 import {
-  type JournalledChange,
   comesBack,
   fingerprint,
   idOf,
   isPartOf,
+  type JournalledChange,
+  type JournalledWrite,
   lasting,
   originalsOf,
   positionOf,
-  type JournalledWrite,
 } from '../changes/change'
 
 const { recovered, audit, gift } = keyspace

@@ -1,7 +1,7 @@
 import type { CardListener } from '../driver'
 import { control, result, statusOf } from './codes'
-import { type ZvtFields, fieldsIn, numberIn } from './fields'
-import { type ZvtConnection, LineFailure, type ZvtMessage } from './line'
+import { fieldsIn, numberIn, type ZvtFields } from './fields'
+import { LineFailure, type ZvtConnection, type ZvtMessage } from './line'
 import { gatherReceipts } from './receipts'
 
 /** Timeouts for a terminal's responses. */

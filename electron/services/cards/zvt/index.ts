@@ -1,9 +1,9 @@
 import type { CardTerminalSettings, NotDone } from '#shared/cards/card-terminal'
-import { type CardResponse, type Driver, type CardListener, type CardTraceMark, noAnswer } from '../driver'
+import { type CardListener, type CardResponse, type CardTraceMark, type Driver, noAnswer } from '../driver'
 import { currencyNumbers, failureOf, result } from './codes'
-import { type ZvtCommand, type ZvtTimeouts, type Reply, sendCommand } from './command'
-import { type ZvtCommands, commandsFor } from './commands'
-import { type ZvtFields, field, numberIn } from './fields'
+import { type Reply, sendCommand, type ZvtCommand, type ZvtTimeouts } from './command'
+import { commandsFor, type ZvtCommands } from './commands'
+import { field, numberIn, type ZvtFields } from './fields'
 import { LineFailure, openLine } from './line'
 import { outcomeOf, outcomeSince, receiptNumberIn, resultOf } from './outcomes'
 
@@ -104,7 +104,9 @@ export function zvtDriver(
 }
 
 /** Requests the terminal's last transaction. Returns no fields if there is none or the terminal does not support the command. */
-async function lastTransaction(session: ZvtSession): Promise<{ mark: CardTraceMark; status: ZvtFields } | NotDone> {
+async function lastTransaction(
+  session: ZvtSession,
+): Promise<{ mark: CardTraceMark; status: ZvtFields } | NotDone> {
   const { code, status } = await session.send(session.commands.lastStatus)
   if (status.size === 0 && failureOf(code).why === 'busy') return failureOf(code)
   return { mark: { deviceId: session.deviceId, trace: numberIn(status.get(field.trace)) }, status }

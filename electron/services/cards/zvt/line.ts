@@ -31,7 +31,10 @@ const classes = [0x04, 0x06, 0x80, 0x84]
 const longLength = 0xff
 
 /** Starts connecting. A failure surfaces on the first call to `next`. @param closing closes the connection */
-export function openLine({ host, port }: { host: string; port: number }, closing: AbortSignal): ZvtConnection {
+export function openLine(
+  { host, port }: { host: string; port: number },
+  closing: AbortSignal,
+): ZvtConnection {
   const socket = connect({ host, port, noDelay: true })
   let received = Buffer.alloc(0)
   let failure: LineFailure | undefined

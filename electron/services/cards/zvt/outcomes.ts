@@ -2,7 +2,7 @@ import type { CardOutcome, DayTotals } from '#shared/cards/card-terminal'
 import type { CardTraceMark, Task } from '../driver'
 import { failureOf, result } from './codes'
 import type { Reply } from './command'
-import { type ZvtFields, field, numberIn } from './fields'
+import { field, numberIn, type ZvtFields } from './fields'
 
 /**
  * The order of the totals in an end of day. They follow two receipt numbers, and each has a one-byte count and a six-byte
@@ -39,7 +39,12 @@ export function outcomeOf(task: Task, deviceId: string, reply: Reply): CardOutco
  * only if it immediately follows `before`, so the previous customer's payment or a reversal is never mistaken for the
  * task.
  */
-export function outcomeSince(task: Task, before: CardTraceMark, now: CardTraceMark, last: ZvtFields): CardOutcome {
+export function outcomeSince(
+  task: Task,
+  before: CardTraceMark,
+  now: CardTraceMark,
+  last: ZvtFields,
+): CardOutcome {
   if (before.deviceId !== now.deviceId || before.trace === undefined) return unknown
   if (now.trace === before.trace) return { is: 'not-done', why: 'lost' }
   const code = last.get(field.result)?.[0]

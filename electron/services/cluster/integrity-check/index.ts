@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { IntegrityCheckResult, IntegrityCheckState } from '#shared/cluster/integrity-check-contract'
-import type { IntegrityWorkerMessage, IntegrityCheckPlan } from '../../../checks/audit/prover'
+import type { IntegrityCheckPlan, IntegrityWorkerMessage } from '../../../checks/audit/prover'
 import { type ObservableState, toldState } from '../../../data/replica'
 import type { Log } from '../../../platform/logging/log'
 import { type OwnProcess, startProcess } from '../../../platform/processes'

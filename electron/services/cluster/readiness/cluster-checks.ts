@@ -24,7 +24,10 @@ export function clusterChecks(options: {
   /** Refreshes the status of this till's own disk. */
   lookAtDisk?(): Promise<void>
   clock: Clock
-}): Pick<ReadinessChecks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
+}): Pick<
+  ReadinessChecks,
+  'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'
+> {
   const { connection, status, health, clock } = options
   const isStopped = () => stoppedPhases.includes(status().phase)
   /** Managers know their computers by name but not the nodes, so nodes are only counted. */

@@ -56,7 +56,10 @@ describe('a signed ticket', () => {
     expect(verifyTicket(after.sign(ticket), () => keys).outcome).toBe('genuine')
   })
 
-  it.each(['', 'T03-000123', 'https://example.org/'])('is distinguished from the non-ticket text %j', text => {
-    expect(verifyTicket(text, keysOf).outcome).toBe('not-a-ticket')
-  })
+  it.each(['', 'T03-000123', 'https://example.org/'])(
+    'is distinguished from the non-ticket text %j',
+    text => {
+      expect(verifyTicket(text, keysOf).outcome).toBe('not-a-ticket')
+    },
+  )
 })

@@ -10,7 +10,7 @@ import { buyersAt, customerEntry, drawCustomers } from './customers'
 import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
-import { type ScheduledDemoAction, Office, occasionAt } from './office'
+import { Office, occasionAt, type ScheduledDemoAction } from './office'
 import { packageEntries } from './packages'
 import { audienceOf } from './past-sales'
 import { seededRandom } from './random'
@@ -55,7 +55,9 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...weekOfShifts(calendar, shows, nowMs),
   ].sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
   await mapInSlices(past, ({ happen }) => happen(office))
-  const firstCame = new Map([...office.orders.values()].reverse().map(order => [order.buyer, order.startedAt]))
+  const firstCame = new Map(
+    [...office.orders.values()].reverse().map(order => [order.buyer, order.startedAt]),
+  )
 
   return [
     ...settings(shows),
@@ -81,7 +83,9 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...packageEntries,
     ...entries(shows, enrolledAt),
     ...waitingList(customers, new Date(nowMs).toISOString()),
-    ...customers.map(customer => customerEntry(customer, firstCame.get(customer.username) ?? enrolledAt, random)),
+    ...customers.map(customer =>
+      customerEntry(customer, firstCame.get(customer.username) ?? enrolledAt, random),
+    ),
   ]
 }
 

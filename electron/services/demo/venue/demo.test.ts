@@ -137,19 +137,22 @@ describe('its history', () => {
     ['2026-11-23T04:00:00.000Z', 7],
     ['2027-03-29T09:00:01.000Z', 8],
     ['2026-10-25T23:55:00.000Z', 8],
-  ])('as of %s is complete, with %i days of approved shifts that account for all the takings', async (now, days) => {
-    const { orders, closings, drawers, records } = opened(await buildDemo({ seed: 1, now }))
-    expect(records.filter(({ at }) => at > now)).toEqual([])
-    expect(closings.filter(({ approved }) => approved).length).toBe(3 * days)
-    expect(drawers.filter(({ shift }) => shift).map(({ number }) => number)).toEqual([safe])
-    const since = closings[0]?.shift.openedAt ?? ''
-    const money = orders.flatMap(({ payments, refunds }) => [...payments, ...refunds])
-    expect(money.filter(({ at, shift }) => at >= since && !shift)).toEqual([])
-    const waiting = orders.filter(({ reservedUntil = '' }) => reservedUntil > now)
-    expect(waiting.length).toBeGreaterThanOrEqual(4)
-    expect(orders.flatMap(({ steps = [] }) => steps.map(({ action }) => action)).sort()).toEqual([
-      'exchange',
-      'refund',
-    ])
-  })
+  ])(
+    'as of %s is complete, with %i days of approved shifts that account for all the takings',
+    async (now, days) => {
+      const { orders, closings, drawers, records } = opened(await buildDemo({ seed: 1, now }))
+      expect(records.filter(({ at }) => at > now)).toEqual([])
+      expect(closings.filter(({ approved }) => approved).length).toBe(3 * days)
+      expect(drawers.filter(({ shift }) => shift).map(({ number }) => number)).toEqual([safe])
+      const since = closings[0]?.shift.openedAt ?? ''
+      const money = orders.flatMap(({ payments, refunds }) => [...payments, ...refunds])
+      expect(money.filter(({ at, shift }) => at >= since && !shift)).toEqual([])
+      const waiting = orders.filter(({ reservedUntil = '' }) => reservedUntil > now)
+      expect(waiting.length).toBeGreaterThanOrEqual(4)
+      expect(orders.flatMap(({ steps = [] }) => steps.map(({ action }) => action)).sort()).toEqual([
+        'exchange',
+        'refund',
+      ])
+    },
+  )
 })

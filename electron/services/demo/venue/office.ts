@@ -11,7 +11,7 @@ import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { closingKey, drawerKey, keyspace, movementKey, noSeries, seriesKey } from '../../../data/keyspace'
 import { CashBook } from '../../drawers'
 import { openBooks, orderEntries, orderKey, type TillAuditChain } from '../../orders'
-import { demoVenue, type DemoTill } from './content'
+import { type DemoTill, demoVenue } from './content'
 import { mapInSlices } from './in-slices'
 
 const { timeZone, businessDayStartsAt, currency } = demoVenue.venue
@@ -61,7 +61,10 @@ export class Office {
     this.#written.push(...entries)
   }
 
-  record({ terminalId, at, by }: DemoStepContext, what: { subject: string; posting?: Posting } & AuditAction): void {
+  record(
+    { terminalId, at, by }: DemoStepContext,
+    what: { subject: string; posting?: Posting } & AuditAction,
+  ): void {
     this.write(this.booksOf(terminalId).record({ at, actor: by, ...what }))
   }
 

@@ -5,8 +5,8 @@ import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import { closingHash, closingKey } from '../../../data/keyspace'
 import { type CashBook, handOver, movementDetail } from '../../drawers'
 import type { Calendar } from './calendar'
-import { demoVenue, demoWeek, managersTill, type DemoTill } from './content'
-import { type ScheduledDemoAction, type DemoStepContext, type Office, occasionAt } from './office'
+import { type DemoTill, demoVenue, demoWeek, managersTill } from './content'
+import { type DemoStepContext, type Office, occasionAt, type ScheduledDemoAction } from './office'
 import type { Show } from './shows'
 
 const { currency, boxOfficeOpenHours } = demoVenue.venue
@@ -17,7 +17,11 @@ const openMs = boxOfficeOpenHours * 60 * minuteMs
  * A shift at every till on each recent day, with its movements, count and approved Z report. Today's shifts end by
  * `nowMs`, so that every tray is available and no day is left unfinished.
  */
-export function weekOfShifts(calendar: Calendar, shows: readonly Show[], nowMs: number): ScheduledDemoAction[] {
+export function weekOfShifts(
+  calendar: Calendar,
+  shows: readonly Show[],
+  nowMs: number,
+): ScheduledDemoAction[] {
   const happenings: ScheduledDemoAction[] = []
   const plan = (till: DemoTill, atMs: number, step: (office: Office, occasion: DemoStepContext) => void) => {
     const occasion = occasionAt(till, Math.min(atMs, nowMs))

@@ -3,12 +3,12 @@ import type { Area, Event, Price, TicketType } from '#shared/events/event'
 import type { Section } from '#shared/halls/venue'
 import { type Calendar, programmeCalendar } from './calendar'
 import {
+  type DemoPerformance,
+  type DemoProduction,
   type DemoVenue,
   demoProductions,
   demoVenue,
   lastSeason,
-  type DemoPerformance,
-  type DemoProduction,
 } from './content'
 import { planOfRoom } from './halls'
 import { hallSections } from './seating'

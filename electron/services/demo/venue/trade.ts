@@ -5,9 +5,9 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withLinesInstead } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { keyspace } from '../../../data/keyspace'
-import { actionOf, type Making, numbered, placeOf, saleDetail, type CollectionTender } from '../../selling'
-import { demoVenue, type DemoTill } from './content'
-import { type ScheduledDemoAction, type DemoStepContext, type Office, occasionAt } from './office'
+import { actionOf, type CollectionTender, type Making, numbered, placeOf, saleDetail } from '../../selling'
+import { type DemoTill, demoVenue } from './content'
+import { type DemoStepContext, type Office, occasionAt, type ScheduledDemoAction } from './office'
 import type { Random } from './random'
 
 const { currency } = demoVenue.venue

@@ -3,10 +3,10 @@ import type { TicketLine } from '#shared/orders/order'
 import { keyspace } from '../../../data/keyspace'
 import type { Calendar } from './calendar'
 import { demoVenue, demoWeek, managersTill } from './content'
-import { type ScheduledDemoAction, occasionAt } from './office'
+import { occasionAt, type ScheduledDemoAction } from './office'
 import type { DemoAudience } from './past-sales'
 import type { Random } from './random'
-import { exchange, refund, type DemoVisit } from './trade'
+import { type DemoVisit, exchange, refund } from './trade'
 
 const hourMs = 3_600_000
 /** One in this many of last week's sales uses the voucher. */

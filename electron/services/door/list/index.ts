@@ -6,7 +6,7 @@ import { isListed } from '#shared/events/event'
 import type { KeyValue } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import type { Clock } from '../../../platform/clock'
-import { type DoorVenue, noVenue, type DoorPerformance } from './venue'
+import { type DoorPerformance, type DoorVenue, noVenue } from './venue'
 
 export interface ListedEntry {
   passages: Passage[]
@@ -69,7 +69,8 @@ export class DoorList {
 
   today = (shiftMs = 0): number => this.momentOf(this.now() + shiftMs).day
 
-  performance = (eventId: string | undefined) => this.house.performances.find(performance => performance.eventId === eventId)
+  performance = (eventId: string | undefined) =>
+    this.house.performances.find(performance => performance.eventId === eventId)
 
   till = (terminalId: string) => this.house.tills.find(till => till.terminalId === terminalId)
 
@@ -84,7 +85,8 @@ export class DoorList {
     const [today, now] = [this.today(), this.now()]
     return this.house.performances.filter(
       performance =>
-        (performance.firstDay <= today + 1 && (performance.lastDay >= today || isListed(performance, now))) || this.hasLeftToday(performance),
+        (performance.firstDay <= today + 1 && (performance.lastDay >= today || isListed(performance, now))) ||
+        this.hasLeftToday(performance),
     )
   }
 
@@ -119,7 +121,9 @@ export class DoorList {
 
   /** Whether the performance was due today and has moved to a later day. */
   private hasLeftToday = (performance: DoorPerformance): boolean =>
-    performance.oldDay === this.today() && this.today() < performance.firstDay && !isOn(performance, this.now())
+    performance.oldDay === this.today() &&
+    this.today() < performance.firstDay &&
+    !isOn(performance, this.now())
 
   /** Whether the performance's customers are being sent home. */
   isOff = (performance: DoorPerformance): boolean => performance.isCancelled || this.hasLeftToday(performance)
@@ -159,7 +163,10 @@ export class DoorList {
 
   /** A postponed performance admits no one before its new day, so that no ticket is used up on the old one. */
   awaitsNewDate = (performance: DoorPerformance): boolean =>
-    performance.isPostponed && !performance.isCancelled && this.today() < performance.firstDay && !isOn(performance, this.now())
+    performance.isPostponed &&
+    !performance.isCancelled &&
+    this.today() < performance.firstDay &&
+    !isOn(performance, this.now())
 
   /** A manual ticket is treated as admitted on the day it was sold for. On a new date, its customer has yet to arrive. */
   needsNoScan(order: ListedOrder, { eventId, start }: Pick<DoorPerformance, 'eventId' | 'start'>): boolean {
@@ -178,7 +185,10 @@ export class DoorList {
   private dayAt = (at: string): number => this.momentOf(Date.parse(at)).day
 
   /** The day to which a ticket applies now. For a single performance, this is the performance's day regardless of the clock. */
-  dayOf({ firstDay, lastDay, passes }: DoorPerformance, ticketType?: string): { day: string; isValid: boolean } {
+  dayOf(
+    { firstDay, lastDay, passes }: DoorPerformance,
+    ticketType?: string,
+  ): { day: string; isValid: boolean } {
     const within = (shiftMs: number) => Math.min(lastDay, Math.max(firstDay, this.today(shiftMs)))
     const days = firstDay < lastDay ? passes.find(pass => pass.ticketType === ticketType)?.days : undefined
     const valid = days && [0, -clockSlackMs, clockSlackMs].map(within).find(day => days.includes(day))

@@ -17,7 +17,11 @@ interface StoredVenueList {
 
 /** The setting that stores a list. Its schema validates every value that is read or written. */
 export const listSetting = (list: VenueListName) =>
-  keyspace.config[list] as { key(): string; edit(kv: KeyValue): StoredVenueList; encode(value: unknown): string }
+  keyspace.config[list] as {
+    key(): string
+    edit(kv: KeyValue): StoredVenueList
+    encode(value: unknown): string
+  }
 
 /** `stored` with these entries. */
 export function withEntries(

@@ -76,7 +76,10 @@ function placesOf({ sells }: TicketType, areas: readonly Area[], { sections }: E
 }
 
 /** TickETCD's static lists and its inverted index, in which every listed type and location has a key. */
-export function* indexOf(events: readonly OldEvent[], { lists }: ExportSnapshot): Generator<[string, string[]]> {
+export function* indexOf(
+  events: readonly OldEvent[],
+  { lists }: ExportSnapshot,
+): Generator<[string, string[]]> {
   const names = new Map(lists)
   const listed = (key: string, used: string[]) => [...new Set([...(names.get(key) ?? []), ...used])]
   const words = events.flatMap(({ id, value: { name, description, location } }) =>

@@ -5,18 +5,22 @@ import { doubtIn, type SlashOrder, slashOrderIn } from './dates'
 import { eventIdOf, typeIdOf, usernameOf } from './ids'
 import type { ShopFileLine } from './lines'
 import { type ShopLookup, salesOf } from './sales'
-import { type ShopRecordKind, kindOfKey, type Locale, shapesIn, type ShopRecordValue } from './shapes'
+import { kindOfKey, type Locale, type ShopRecordKind, type ShopRecordValue, shapesIn } from './shapes'
 import {
   type AskShopQuestion,
   askingInto,
-  type ShopImportQuestion,
   type ImportedShop,
   type ShopEvent,
-  type ShopUser,
   type ShopFilePosition,
+  type ShopImportQuestion,
+  type ShopUser,
 } from './shop'
 
-type ShopFileRecord<K extends ShopRecordKind> = { where: ShopFilePosition; parts: string[]; value: ShopRecordValue<K> }
+type ShopFileRecord<K extends ShopRecordKind> = {
+  where: ShopFilePosition
+  parts: string[]
+  value: ShopRecordValue<K>
+}
 type All = <K extends ShopRecordKind>(kind: K) => ShopFileRecord<K>[]
 
 const leftOut = 'The line is left out.'
@@ -78,7 +82,11 @@ function droppedFields(given: unknown, read: unknown): string[] {
   )
 }
 
-function byKind(lines: readonly ShopFileLine[], locale: Locale, ask: AskShopQuestion): { all: All; unreadFields: string[] } {
+function byKind(
+  lines: readonly ShopFileLine[],
+  locale: Locale,
+  ask: AskShopQuestion,
+): { all: All; unreadFields: string[] } {
   const shapes = shapesIn(locale, slashOrderOf(lines, locale, ask))
   const unread = new Set<string>()
   const read = new Map(Object.keys(shapes).map(kind => [kind, [] as ShopFileRecord<ShopRecordKind>[]]))
@@ -95,7 +103,10 @@ function byKind(lines: readonly ShopFileLine[], locale: Locale, ask: AskShopQues
       for (const name of droppedFields(value, data)) unread.add(name)
     }
   }
-  return { all: <K extends ShopRecordKind>(kind: K) => read.get(kind) as ShopFileRecord<K>[], unreadFields: [...unread] }
+  return {
+    all: <K extends ShopRecordKind>(kind: K) => read.get(kind) as ShopFileRecord<K>[],
+    unreadFields: [...unread],
+  }
 }
 
 export const withoutAddress = 'The person comes in without an address, and cannot sign in.'

@@ -1,5 +1,5 @@
 import type { ShopRecordValue } from './shapes'
-import type { AskShopQuestion, ShopOffer, ShopSale, ShopEvent, ShopUser, ShopFilePosition } from './shop'
+import type { AskShopQuestion, ShopEvent, ShopFilePosition, ShopOffer, ShopSale, ShopUser } from './shop'
 
 /** Finds the user and event that a line refers to, or raises a question about the line. */
 export type ShopLookup = (
@@ -32,7 +32,10 @@ function accepted(
   { user: buyer, event }: { user: ShopUser; event: ShopEvent },
   ask: AskShopQuestion,
 ): ShopSale[] {
-  const refused: (...question: [id: 'unknown-type' | 'oversold', text: string]) => ShopSale[] = (id, text) => {
+  const refused: (...question: [id: 'unknown-type' | 'oversold', text: string]) => ShopSale[] = (
+    id,
+    text,
+  ) => {
     ask(where, id, `${text} The line is left out.`)
     return []
   }

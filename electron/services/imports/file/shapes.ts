@@ -108,7 +108,10 @@ export const listKeys = {
 
 /** The first matching pattern wins. A username may contain colons; an event id may not. */
 const keyForms: [ShopRecordKind, RegExp][] = [
-  ...Object.entries(listKeys).map(([kind, key]): [ShopRecordKind, RegExp] => [kind as ShopRecordKind, new RegExp(`^${key}$`)]),
+  ...Object.entries(listKeys).map(([kind, key]): [ShopRecordKind, RegExp] => [
+    kind as ShopRecordKind,
+    new RegExp(`^${key}$`),
+  ]),
   ['user', /^user:(.{1,200})$/s],
   ['event', /^event:([^:]{1,200})$/],
   ['ticket', /^ticket:([^:]+):(.{1,80})$/],

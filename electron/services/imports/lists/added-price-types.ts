@@ -1,7 +1,7 @@
 import type { NewTicketType } from '#shared/events/new-event'
 import { put } from '../../../cluster/etcd/txn'
 import { entriesOf, knownEvents, listSetting, withEntries } from '../../events'
-import type { ExistingRecord, ListImportDependencies, ImportWrite } from './shelf'
+import type { ExistingRecord, ImportWrite, ListImportDependencies } from './shelf'
 
 const setting = listSetting('priceTypes')
 
@@ -12,7 +12,10 @@ const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
  * An imported programme may add price types to the venue's list. They are removed with the last imported performance that
  * uses them.
  */
-export function openAddedPriceTypes({ connection, replica, clock }: ListImportDependencies, events: readonly ExistingRecord[]) {
+export function openAddedPriceTypes(
+  { connection, replica, clock }: ListImportDependencies,
+  events: readonly ExistingRecord[],
+) {
   const added = new Set(events.flatMap(({ value }) => value.brought?.priceTypes ?? []))
   const ofVenue = entriesOf(replica.state, 'priceTypes', clock.now())
     .map(entry => entry.priceType)

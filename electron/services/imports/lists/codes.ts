@@ -11,20 +11,23 @@ import { once } from './once'
 import {
   changed,
   type ExistingRecord,
+  type ImportableRecord,
   isFromFiles,
+  type ListImportContext,
+  type ListImporter,
   made,
   newHeld,
-  type ListImportContext,
   readAll,
-  type ListImporter,
-  type ImportableRecord,
 } from './shelf'
 
 const { gift, voucher } = keyspace
 type StoredVoucher = ReturnType<typeof voucher.read>
 
 /** Codes that differ only in case, spaces and hyphens are treated as the same. */
-function byCode<Value extends ImportableRecord>(records: readonly ExistingRecord<Value>[], kind: typeof gift | typeof voucher) {
+function byCode<Value extends ImportableRecord>(
+  records: readonly ExistingRecord<Value>[],
+  kind: typeof gift | typeof voucher,
+) {
   const codeOf = ({ key }: ExistingRecord<Value>) => kind.parts(key)?.[0] ?? ''
   return { codeOf, known: new Map(records.map(held => [joined(codeOf(held)), held])) }
 }

@@ -12,15 +12,15 @@ import { fullWordsIn, hasOtherFirstName, isAlike, isNameless, sharesWord, unrema
 import { once } from './once'
 import {
   changed,
+  type EntryImportResult,
   type ExistingRecord,
+  type ImportWrite,
   isFromFiles,
+  type ListImportContext,
+  type ListImporter,
   made,
   newHeld,
-  type ListImportContext,
   readAll,
-  type ListImporter,
-  type EntryImportResult,
-  type ImportWrite,
 } from './shelf'
 
 type CustomerToImport = ImportEntry<'customers'>
@@ -45,7 +45,11 @@ const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents
 export async function customerShelf(
   { parts: { connection, clock }, importId }: ListImportContext,
   { fillsOnly = false } = {},
-): Promise<ListImporter<CustomerToImport, User> & { takeAs(username: string, entry: CustomerToImport): EntryImportResult<User> }> {
+): Promise<
+  ListImporter<CustomerToImport, User> & {
+    takeAs(username: string, entry: CustomerToImport): EntryImportResult<User>
+  }
+> {
   const began = instantOf(clock)
   const all = await readAll(connection, user)
   const records = all.filter(({ value }) => value.role === 'customer' && !value.erasedAt)
@@ -77,16 +81,19 @@ export async function customerShelf(
     const into = byName.get(held.value.mergedInto ?? '')
     return into && links > 0 ? keptOf(into, links - 1) : held
   }
-  const customers = (found: readonly ExistingCustomer[]) => found.filter(({ value }) => value.role === 'customer')
+  const customers = (found: readonly ExistingCustomer[]) =>
+    found.filter(({ value }) => value.role === 'customer')
 
   /** A name alone is not a match, unless the postal address also matches or that name was imported before. */
   function find(entry: CustomerToImport): ExistingCustomer | undefined {
     const { oldId, email, phone, name, address = '', namesakes = 0, consents } = entry
     const atAddress = customers([ownerOf(email)].filter(held => held !== undefined))
     const sharing = customers(under('@', email?.toLowerCase())).filter(held => !atAddress.includes(held))
-    const hasOtherId = ({ value }: ExistingCustomer) => oldId && value.brought?.oldId && value.brought.oldId !== oldId
+    const hasOtherId = ({ value }: ExistingCustomer) =>
+      oldId && value.brought?.oldId && value.brought.oldId !== oldId
     // A buyer with only a name does not match a customer who has a customer number.
-    const isNumbered = ({ value }: ExistingCustomer) => fillsOnly && !oldId && !address && value.brought?.oldId
+    const isNumbered = ({ value }: ExistingCustomer) =>
+      fillsOnly && !oldId && !address && value.brought?.oldId
     // Rows in one file with different email addresses, or different old customer numbers, are different people.
     const isOther = (held: ExistingCustomer) =>
       email &&
@@ -154,7 +161,12 @@ export async function customerShelf(
     return Object.keys(consents).length > 0 ? consents : undefined
   }
 
-  function saved(held: ExistingCustomer, value: User, before: string | undefined, person?: string): () => ImportWrite {
+  function saved(
+    held: ExistingCustomer,
+    value: User,
+    before: string | undefined,
+    person?: string,
+  ): () => ImportWrite {
     held.value = value
     list(held, person)
     const [from, to] = [addressKey(before), addressKey(value.email)]
@@ -174,7 +186,9 @@ export async function customerShelf(
     ...Object.fromEntries(details.map(field => [field, value[field]])),
     oldId: value.brought?.oldId ?? value.username,
     name: value.name,
-    email: [value.username, ...(value.doubles ?? [])].map(name => byName.get(name)?.value.email).find(Boolean),
+    email: [value.username, ...(value.doubles ?? [])]
+      .map(name => byName.get(name)?.value.email)
+      .find(Boolean),
     consents: Object.fromEntries(
       purposes.flatMap(purpose =>
         value.consents?.[purpose] ? [[purpose, answerOf(value.consents[purpose])]] : [],
@@ -247,7 +261,9 @@ export async function customerShelf(
       !(oldId && oldId === had.brought?.oldId)
     // For another person at the same email address, only the newsletter consent applies.
     const { newsletter } = entry.consents ?? {}
-    const answering: CustomerToImport = isStranger ? { ...entry, consents: newsletter && { newsletter } } : entry
+    const answering: CustomerToImport = isStranger
+      ? { ...entry, consents: newsletter && { newsletter } }
+      : entry
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
     // Without a customer number, neither `J Smith` nor another person at the same address replaces `John Smith`.
     const isCorrected =
@@ -284,7 +300,9 @@ export async function customerShelf(
       Boolean(said.email && (isFree || isShared)) ||
       Boolean(otherTown && !had.notes?.includes(otherTown))
     const isOutweighed = purposes.some(
-      purpose => answering.consents?.[purpose] && answering.consents[purpose].isGiven !== had.consents?.[purpose]?.isGiven,
+      purpose =>
+        answering.consents?.[purpose] &&
+        answering.consents[purpose].isGiven !== had.consents?.[purpose]?.isGiven,
     )
     return differs || isOutweighed ? { fate: 'kept', held, here: entryOf(had) } : { fate: 'same', held }
   }

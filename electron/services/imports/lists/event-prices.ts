@@ -2,7 +2,7 @@ import type { Event } from '#shared/events/event'
 import type { NewArea, NewTicketType } from '#shared/events/new-event'
 import { isForOne } from '#shared/events/price-terms'
 import type { PlanVersion } from '#shared/halls/halls'
-import { type ImportEntry, floorId, otherPricesAtMost, partPricesAtMost } from '#shared/imports/entries'
+import { floorId, type ImportEntry, otherPricesAtMost, partPricesAtMost } from '#shared/imports/entries'
 import { keyspace, planKey } from '../../../data/keyspace'
 import type { ReplicaState } from '../../../data/replica'
 import { firstNames } from '../../settings'
@@ -34,7 +34,8 @@ function pricesByPart(state: ReplicaState, event: Event) {
     ).map((name = '') => ({ name, prices })),
   )
   const isPlain =
-    all.length <= partPricesAtMost && new Set(all.map(price => price.name).filter(Boolean)).size === all.length
+    all.length <= partPricesAtMost &&
+    new Set(all.map(price => price.name).filter(Boolean)).size === all.length
   return isPlain ? all : undefined
 }
 
@@ -129,7 +130,10 @@ export function placesOf(
       ...ticketType,
       type: `ticket-${n + 1}`,
       note: '',
-      prices: [{ priceType, name: priceName, priceMinor: priceFor(ticketType) ?? 0 }, ...furtherIn(ticketType.name)],
+      prices: [
+        { priceType, name: priceName, priceMinor: priceFor(ticketType) ?? 0 },
+        ...furtherIn(ticketType.name),
+      ],
       perOrder: null,
     })),
   }

@@ -20,13 +20,13 @@ import { otherPrices, partPrices, placesOf, singlePrice } from './event-prices'
 import {
   changed,
   type ExistingRecord,
+  type ImportWrite,
   isFromFiles,
+  type ListImportContext,
+  type ListImporter,
   made,
   newHeld,
-  type ListImportContext,
   readAll,
-  type ListImporter,
-  type ImportWrite,
 } from './shelf'
 
 type EventToImport = ImportEntry<'events'>

@@ -18,11 +18,11 @@ import { giftShelf, voucherShelf } from './codes'
 import { customerShelf } from './customers'
 import { eventShelf } from './events'
 import { takenAs } from './price-types'
-import type { ListImportContext, ListImportDependencies, ListImporter, EntryImportResult } from './shelf'
+import type { EntryImportResult, ListImportContext, ListImportDependencies, ListImporter } from './shelf'
 import { createTakeBack } from './take-back'
 import { ticketShelf } from './tickets'
 import { venueTermsOf } from './venue-terms'
-import { Outdated, openWriter, type ImportWriter } from './writer'
+import { type ImportWriter, Outdated, openWriter } from './writer'
 
 const shelves = {
   customers: customerShelf,
@@ -32,7 +32,8 @@ const shelves = {
   vouchers: voucherShelf,
 } satisfies Record<ImportKind, unknown>
 
-const openShelf = (kind: ImportKind, occasion: ListImportContext) => shelves[kind](occasion) as Promise<ListImporter<ImportEntry>>
+const openShelf = (kind: ImportKind, occasion: ListImportContext) =>
+  shelves[kind](occasion) as Promise<ListImporter<ImportEntry>>
 
 const keptMs = 30_000
 
@@ -149,7 +150,9 @@ export function createImports(parts: ListImportDependencies): Imports {
       )
       const kind = found(record.kind === 'other' ? undefined : record.kind, 'import', importId)
       const earlier = all.flatMap(record =>
-        record.kind === kind && record.state === 'taken-back' && record.importId !== importId ? record.importId : [],
+        record.kind === kind && record.state === 'taken-back' && record.importId !== importId
+          ? record.importId
+          : [],
       )
       const occasion = { parts, by, importId }
       const takeBack = createTakeBack({ importId, isTrial, earlier })

@@ -76,7 +76,8 @@ export interface ImportedRecords<Value extends ImportableRecord = ImportableReco
 }
 
 /** All records of one kind, read at the start of an import. */
-export interface ListImporter<Entry, Value extends ImportableRecord = ImportableRecord> extends ImportedRecords<Value> {
+export interface ListImporter<Entry, Value extends ImportableRecord = ImportableRecord>
+  extends ImportedRecords<Value> {
   /** Decides the fate of an entry. From then on, the shelf behaves as if the entry had been written. */
   take(entry: Entry, turn: ImportBatch): EntryImportResult<Value> | Promise<EntryImportResult<Value>>
   /** Called after the last entry. Returns the entries for these performances that the file should have contained but does not. */
@@ -112,7 +113,10 @@ export async function readAll<Value extends ImportableRecord>(
   return all
 }
 
-export const newHeld = <Value extends ImportableRecord>(key: string, value: Value): ExistingRecord<Value> => ({
+export const newHeld = <Value extends ImportableRecord>(
+  key: string,
+  value: Value,
+): ExistingRecord<Value> => ({
   key,
   value,
   modRevision: 0,
@@ -137,7 +141,8 @@ const markOf = ({ brought: _, v: __, since: ___, ...fields }: ImportableRecord) 
 export const isUntouched = (value: ImportableRecord): boolean => value.brought?.mark === markOf(value)
 
 /** Whether all of a record's data came from imports, so that a later file may replace it. */
-export const isFromFiles = (value: ImportableRecord): boolean => value.brought?.isMade === true && isUntouched(value)
+export const isFromFiles = (value: ImportableRecord): boolean =>
+  value.brought?.isMade === true && isUntouched(value)
 
 export const made = <Value extends ImportableRecord>(
   value: Value,

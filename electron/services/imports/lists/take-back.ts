@@ -5,9 +5,9 @@ import { sum } from '#shared/orders/worth'
 import {
   asLeftBy,
   type ExistingRecord,
+  type ImportedRecords,
   isFromFiles,
   isUntouched,
-  type ImportedRecords,
   type ListImporter,
   unchangedFrom,
   wasChangedAfter,
@@ -73,8 +73,12 @@ export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest
   const named = (kept: ImportedRecords, left: Map<ExistingRecord, WhyStays>): Staying[] =>
     [...left].map(([held, why]) => ({ name: kept.nameOf(held), why })).filter(item => item.name)
 
-  return async (shelf: ListImporter<ImportEntry>, writer: ImportWriter): Promise<Undone & { stay: Staying[] }> => {
-    const rowsOf = (held: ExistingRecord) => shelf.rowsOf?.({ ...held, value: asLeftBy(held.value, importId) }) ?? 1
+  return async (
+    shelf: ListImporter<ImportEntry>,
+    writer: ImportWriter,
+  ): Promise<Undone & { stay: Staying[] }> => {
+    const rowsOf = (held: ExistingRecord) =>
+      shelf.rowsOf?.({ ...held, value: asLeftBy(held.value, importId) }) ?? 1
     const own = shelf.records
       .filter(isOwn)
       .map(held => ({ held, rows: rowsOf(held), isChange: Boolean(held.value.brought?.before) }))

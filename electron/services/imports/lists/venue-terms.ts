@@ -69,7 +69,9 @@ export function venueTermsOf(state: ReplicaState): VenueTerms {
       currency: inventory.event.value.currency,
       prices: [
         ...new Set(
-          [...inventory.ticketTypes.values()].flatMap(({ value }) => value.prices.map(price => price.priceMinor)),
+          [...inventory.ticketTypes.values()].flatMap(({ value }) =>
+            value.prices.map(price => price.priceMinor),
+          ),
         ),
       ],
     }

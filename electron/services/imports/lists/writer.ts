@@ -4,7 +4,7 @@ import type { ImportRecord } from '#shared/imports/contract'
 import type { Compare } from '../../../cluster/etcd/model'
 import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../../data/keyspace'
-import type { ListImportContext, ImportWrite } from './shelf'
+import type { ImportWrite, ListImportContext } from './shelf'
 
 /** A transaction can hold 128 comparisons; with 122 of them, it can hold 732 operations. */
 const guardsAtMost = 120
@@ -42,7 +42,11 @@ export async function openWriter(
   /** The transaction in flight. The till prepares the next one in the meantime. */
   let sent = Promise.resolve()
 
-  async function send(writes: readonly ImportWrite[], compare: readonly Compare[], end: ImportCompletion): Promise<void> {
+  async function send(
+    writes: readonly ImportWrite[],
+    compare: readonly Compare[],
+    end: ImportCompletion,
+  ): Promise<void> {
     const rows = (what: 'made' | 'changed') =>
       writes.reduce((all, write) => all + (write.rows?.[what] ?? 0), record[what])
     const next = { ...record, ...end, made: rows('made'), changed: rows('changed') }

@@ -3,7 +3,7 @@ import { slugOf } from '#shared/events/event-details'
 import type { KeyValue, Op } from '../../../cluster/etcd/model'
 import { absent, put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
-import type { ShopOffer, ShopEvent } from '../file/shop'
+import type { ShopEvent, ShopOffer } from '../file/shop'
 import type { Unit } from './batches'
 import type { VenueImportTerms } from './terms'
 
@@ -33,7 +33,12 @@ export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
 }
 
 /** Each ticket type gets its own standing area and a single price. */
-function offerOps(eventId: string, offer: ShopOffer, rank: number, { priceType, priceName }: VenueImportTerms): Op[] {
+function offerOps(
+  eventId: string,
+  offer: ShopOffer,
+  rank: number,
+  { priceType, priceName }: VenueImportTerms,
+): Op[] {
   const { type, name, total_quantity: capacity, price: priceMinor } = offer
   const area = keyspace.area.encode({ kind: 'general-admission', eventId, areaId: type, name, capacity })
   const ticketType = keyspace.ticketType.encode({

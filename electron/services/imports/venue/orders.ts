@@ -69,7 +69,11 @@ function* pastSales(
 }
 
 /** Assigns the next available slots. */
-function* linesOf({ event, tickets }: ShopSale, taken: Map<ShopOffer, number>, terms: VenueImportTerms): Generator<TicketLine> {
+function* linesOf(
+  { event, tickets }: ShopSale,
+  taken: Map<ShopOffer, number>,
+  terms: VenueImportTerms,
+): Generator<TicketLine> {
   const eventStart = new Date(event.date.atMs).toISOString()
   for (const { offer, quantity } of tickets) {
     const first = taken.get(offer) ?? 0

@@ -12,7 +12,7 @@ import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
 import { inListOrder, seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { whereabouts } from './places'
-import { issuerOf, type DocumentVenue } from './venue'
+import { type DocumentVenue, issuerOf } from './venue'
 import { wordingOf } from './wording'
 
 /** A labelled amount. */
@@ -118,7 +118,12 @@ export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false
 }
 
 /** Tickets that a document lists but does not include in its total. */
-export const uncountedItemsOf = (order: Order, lines: TicketLine[], why: string, venue: DocumentVenue): BillItem[] =>
+export const uncountedItemsOf = (
+  order: Order,
+  lines: TicketLine[],
+  why: string,
+  venue: DocumentVenue,
+): BillItem[] =>
   itemsOf({ ...order, lines, refunds: [] }, venue).map(item => ({
     ...item,
     detail: `${why} · ${item.detail}`,
@@ -273,7 +278,9 @@ function seasonItemsOf(all: readonly TicketLine[], currency: string, venue: Docu
       whereabouts([line], venue),
       days.length > daysNamed ? `${days[0]} – ${days.at(-1)}` : days.join(', '),
       ...lines.flatMap(other =>
-        seatName(other) === seatName(line) ? [] : `${shortDate(other.eventStart)}: ${whereabouts([other], venue)}`,
+        seatName(other) === seatName(line)
+          ? []
+          : `${shortDate(other.eventStart)}: ${whereabouts([other], venue)}`,
       ),
     ]
     return { quantity: 1, name: named(line.season.name), detail: detail.join(' · '), each: amount, amount }
@@ -316,7 +323,12 @@ function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
     taken.filter(({ receipt }) => receipt === number),
   )
   /** A refund that the customer has donated to the venue moves no money, so its amount is shown outside the amount column. */
-  const refunded = (method: Payment['method'], isDue: boolean, minor: number, receipt?: string): TotalLine => {
+  const refunded = (
+    method: Payment['method'],
+    isDue: boolean,
+    minor: number,
+    receipt?: string,
+  ): TotalLine => {
     const isLeft = method === 'donation'
     const name = isLeft
       ? `${text.leftAsDonation}: ${money(minor)}`
@@ -345,7 +357,9 @@ function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
         ? [refunded(method, stands === 'refund-due', amountMinor)]
         : [],
     ),
-    ...refunds.map(refund => refunded(refund.method, refund.status === 'due', refund.amountMinor, refund.receipt)),
+    ...refunds.map(refund =>
+      refunded(refund.method, refund.status === 'due', refund.amountMinor, refund.receipt),
+    ),
     ...refunds.flatMap(({ roundingMinor = 0 }) => rounding(-roundingMinor)),
     ...(stateOf(order).owes ? [toPay] : []),
   ]
@@ -364,7 +378,9 @@ function paymentName({ method, cardLastFour, reference }: Payment, venue: Docume
 /** The receipt numbers of the payments, without duplicates. */
 function receiptNumbers({ payments, refunds, exchanges = [] }: Order): string {
   // An exchange for cheaper tickets changes the total, so its receipt number goes in the heading too.
-  const lowering = refunds.filter(refund => exchanges.some(({ operationId }) => operationId === refund.operationId))
+  const lowering = refunds.filter(refund =>
+    exchanges.some(({ operationId }) => operationId === refund.operationId),
+  )
   return [...new Set([...payments, ...lowering].flatMap(({ receipt }) => (receipt ? [receipt] : [])))].join(
     ', ',
   )

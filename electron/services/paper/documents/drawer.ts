@@ -1,8 +1,8 @@
-import { type DrawerDocument, drawerPaper, type DocumentSubject } from '#shared/drawers/paper/index'
+import { type DocumentSubject, type DrawerDocument, drawerPaper } from '#shared/drawers/paper/index'
 import { catalogues } from '#shared/languages/all'
 import type { Replica } from '../../../data/replica'
 import { type Signatures, zSignature } from './signatures'
-import { issuerOf, type DocumentVenue, paperVenue } from './venue'
+import { type DocumentVenue, issuerOf, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** A cash drawer document headed with the venue's name. */

@@ -26,7 +26,7 @@ import { refundPaper } from './refund'
 import { seasonPaper } from './season-card'
 import { receiptSignatures, type Signatures } from './signatures'
 import { type TicketDocument, testTicketPaper, ticketPaper } from './ticket'
-import { locationsOf, type DocumentVenue, paperVenue } from './venue'
+import { type DocumentVenue, locationsOf, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
 /** Produces an order's documents at this terminal. */

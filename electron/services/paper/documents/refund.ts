@@ -17,7 +17,9 @@ import { wordingOf } from './wording'
  */
 export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string): BillDocument | undefined {
   const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
-  const given = order.refunds.filter(refund => refund.receipt).sort((one, other) => one.at.localeCompare(other.at))
+  const given = order.refunds
+    .filter(refund => refund.receipt)
+    .sort((one, other) => one.at.localeCompare(other.at))
   const last = given.findLast(refund => refund.receipt === (receipt ?? refund.receipt))
   if (!last?.receipt) return undefined
   const steps = new Set<string | undefined>(

@@ -29,7 +29,9 @@ export function seasonPaper(
     return { ...paper, byline: [named(season.name), paper.byline].filter(Boolean).join(' · ') }
   const text = catalogues[paper.venue.language].seasonsText.card
   const paid = paidPricesMinor(order)
-  const days = [lines[0], lines.at(-1)].map(ticket => shortDate(ticket?.eventStart ?? line.eventStart)).join(' – ')
+  const days = [lines[0], lines.at(-1)]
+    .map(ticket => shortDate(ticket?.eventStart ?? line.eventStart))
+    .join(' – ')
   const odd = lines.filter(line => seatName(line) !== seatName(usual))
   return {
     ...paper,

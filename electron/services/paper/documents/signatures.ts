@@ -27,7 +27,10 @@ export const zSignature = (signing: Signatures, { terminalId, z }: Closing, venu
   linesOf(signing.signatureOf(terminalId, signedName('Z', z)), venue)
 
 /** A document is printed even if its signature is missing, and shows the reason. */
-async function linesOf(reading: Promise<Signature | undefined>, venue: DocumentVenue): Promise<DocumentLine[]> {
+async function linesOf(
+  reading: Promise<Signature | undefined>,
+  venue: DocumentVenue,
+): Promise<DocumentLine[]> {
   const { text, shortDate, exactTime } = wordingOf(venue)
   const words = text.signature
   const signature = await reading.catch((error: unknown) => {

@@ -126,7 +126,12 @@ function drawItem(pen: Pen, item: BillDocument['items'][number], y: number): num
   return foot + 28
 }
 
-function drawSum(pen: Pen, { name, amount }: TotalLine, y: number, style: { size: number; color: string }): number {
+function drawSum(
+  pen: Pen,
+  { name, amount }: TotalLine,
+  y: number,
+  style: { size: number; color: string },
+): number {
   const paid = pen.measure(amount, style)
   pen.line(name, sums.x, y, sums.width - paid - 20, style)
   pen.line(amount, sums.x, y, sums.width - 8, { ...style, align: 'right' })

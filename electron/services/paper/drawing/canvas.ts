@@ -56,7 +56,11 @@ async function load(): Promise<Loaded> {
 }
 
 /** Prepares a sheet for drawing `text` from its left end. @returns the text to draw, with a box for each missing character */
-export function setFont(sheet: PdfPageCanvas, text: string, { size, weight = 400, spacing = 0 }: Font): string {
+export function setFont(
+  sheet: PdfPageCanvas,
+  text: string,
+  { size, weight = 400, spacing = 0 }: Font,
+): string {
   const { families, shown } = loaded.fallback(text, weight)
   // The weight in `font` synthesises bold for a font without a bold face. A variable font's weight is only set by the
   // variation settings.

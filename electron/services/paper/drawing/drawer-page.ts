@@ -65,7 +65,12 @@ export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedDocument): voi
   }
 }
 
-function place(pen: Pen, { sections, signers }: HeadedDocument, top: number, layout: DrawerPageLayout): PositionedLine[] {
+function place(
+  pen: Pen,
+  { sections, signers }: HeadedDocument,
+  top: number,
+  layout: DrawerPageLayout,
+): PositionedLine[] {
   const { columns, scale } = layout
   const heightOf = (line: DocumentLine) => rowsOf(pen, line, layout).length * lead * scale
   const heights = sections.map(({ lines }) => sum(lines.map(heightOf)) + (titleHeight + 6) * scale)
@@ -136,7 +141,11 @@ function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts
   return y + rows * lead + 34
 }
 
-function drawTitle(pen: Pen, { title, x, y }: PositionedLine & { title: string }, layout: DrawerPageLayout): void {
+function drawTitle(
+  pen: Pen,
+  { title, x, y }: PositionedLine & { title: string },
+  layout: DrawerPageLayout,
+): void {
   pen.line(title.toUpperCase(), x, y, columnOf(layout), {
     ...small,
     size: 8 * layout.scale,
@@ -160,7 +169,11 @@ function rowsOf(pen: Pen, line: DocumentLine, layout: DrawerPageLayout): string[
   return wrapped(count ? `${count} × ${label}` : label, room, 20, text => pen.measure(text, style))
 }
 
-function drawLine(pen: Pen, { line, x, y }: PositionedLine & { line: DocumentLine }, layout: DrawerPageLayout): void {
+function drawLine(
+  pen: Pen,
+  { line, x, y }: PositionedLine & { line: DocumentLine },
+  layout: DrawerPageLayout,
+): void {
   const style = styleOf(line, layout)
   for (const [n, row] of rowsOf(pen, line, layout).entries())
     pen.line(row, x, y + n * lead * layout.scale, columnOf(layout), { ...style, align: 'left' })

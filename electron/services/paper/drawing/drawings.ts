@@ -9,7 +9,8 @@ import type { PageRenderer } from './pages'
 import type { Pen } from './pen'
 import { drawCut, drawGift, drawTicket, ticketPage } from './ticket-page'
 
-export const isGift = (paper: TicketDocument | GiftCardDocument): paper is GiftCardDocument => 'amount' in paper
+export const isGift = (paper: TicketDocument | GiftCardDocument): paper is GiftCardDocument =>
+  'amount' in paper
 
 /** Tickets and gift cards, stacked `perPage` to a page. */
 export const ticketsDrawing =

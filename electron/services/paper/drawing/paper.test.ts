@@ -267,7 +267,9 @@ describe('a receipt', () => {
     expect(sumsOf(refunds)).toEqual([{ name: 'On another receipt', amount: '−€48.00' }])
     expect(
       sumsOf(
-        refunds.map(refund => (refund.method === 'card' ? { ...refund, status: 'due', receipt: undefined } : refund)),
+        refunds.map(refund =>
+          refund.method === 'card' ? { ...refund, status: 'due', receipt: undefined } : refund,
+        ),
       ),
     ).toEqual([{ name: 'Refund still due, card', amount: '−€48.00' }])
   })

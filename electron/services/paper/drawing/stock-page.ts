@@ -20,7 +20,12 @@ interface TicketStockSpace {
 }
 
 /** Draws a ticket or a gift card on stock of this size, in black only, as thermal printers require. */
-export function drawOnStock(pen: Pen, paper: TicketDocument | GiftCardDocument, width: number, height: number): void {
+export function drawOnStock(
+  pen: Pen,
+  paper: TicketDocument | GiftCardDocument,
+  width: number,
+  height: number,
+): void {
   const scale = Math.min(height / high, width / narrowest)
   pen.sheet.translate(0, (height - high * scale) / 2)
   pen.sheet.scale(scale, scale)
@@ -93,7 +98,11 @@ function drawDates(pen: Pen, paper: TicketDocument, dates: readonly string[], wi
 }
 
 /** The place and door, in the largest type on the ticket. */
-function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, venue }: TicketDocument, width: number): void {
+function drawPlace(
+  pen: Pen,
+  { areaName, seat, placeLabel, door, venue }: TicketDocument,
+  width: number,
+): void {
   const { forDoor } = wordingOf(venue)
   const details = [
     ...(seat && seat.row !== noRow ? [[forDoor('row'), seat.row] as const] : []),

@@ -77,7 +77,10 @@ function dashed(sheet: PdfPageCanvas, [fromX, fromY]: [number, number], [toX, to
   sheet.setLineDash([])
 }
 
-function drawBand({ sheet, box, line }: Pen, { venue: { name, accent } }: TicketDocument | GiftCardDocument): void {
+function drawBand(
+  { sheet, box, line }: Pen,
+  { venue: { name, accent } }: TicketDocument | GiftCardDocument,
+): void {
   const { height } = ticketPage
   box(0, 0, band, height, accent)
   sheet.save()

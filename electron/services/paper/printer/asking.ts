@@ -13,7 +13,11 @@ export interface PrinterStatusPoller {
   /** Returns the response from the last second, or requests a new one. */
   recent(talk: Conversation): Promise<PrinterStatus | undefined>
   /** Waits until the next request is allowed, then sends it. */
-  next(talk: Conversation, signal?: AbortSignal, question?: PrinterStatusQuery): Promise<PrinterStatus | undefined>
+  next(
+    talk: Conversation,
+    signal?: AbortSignal,
+    question?: PrinterStatusQuery,
+  ): Promise<PrinterStatus | undefined>
   /** Discards the last response after a printer failure. */
   forget(): void
 }

@@ -1,7 +1,7 @@
 import type { DirectAddress } from '#shared/paper/printer'
-import { type PrinterResponse, createAnswerReader, type PrinterStatus, statusOf } from './answers'
+import { createAnswerReader, type PrinterResponse, type PrinterStatus, statusOf } from './answers'
 import { mark, modelQuestion, type PrinterStatusQuery, statusQuestions } from './commands'
-import { type PrinterConnection, openLine, PrinterFailure } from './line'
+import { openLine, type PrinterConnection, PrinterFailure } from './line'
 
 /** What the till has learned about a printer. A missing field is not known yet. */
 export interface PrinterTraits {

@@ -1,5 +1,5 @@
 import type { PrinterStatus } from './answers'
-import { type PrinterStatusPoller, askEveryMs } from './asking'
+import { askEveryMs, type PrinterStatusPoller } from './asking'
 import type { Conversation } from './conversation'
 import { PrinterFailure } from './line'
 
@@ -45,7 +45,12 @@ const protestMs = 300
  * responds, it is enough that it accepts the bytes.
  * @throws PrinterFailure; the signal's reason if it aborts
  */
-export async function printOn(talk: Conversation, asking: PrinterStatusPoller, job: PrintJob, patience: PrinterTimeouts) {
+export async function printOn(
+  talk: Conversation,
+  asking: PrinterStatusPoller,
+  job: PrintJob,
+  patience: PrinterTimeouts,
+) {
   const { known } = talk
   const { signal } = job
   await getReady(talk, asking, job)

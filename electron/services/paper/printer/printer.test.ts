@@ -95,17 +95,20 @@ describe.concurrent('a printer', () => {
     [['marks'], 'opened'],
     [['real-time'], 'unconfirmed'],
     [['marks', 'real-time'], 'unconfirmed'],
-  ])('that lacks %j receives every job in full, and its drawer opens', async ([lacks, outcome], { expect }) => {
-    await using own = await start({ lacks })
-    const { fake, printer } = own
-    expect(await printer.openDrawer()).toBe(outcome)
-    for (const letters of ['ABC', 'D']) {
-      const { seen, done } = print(printer, letters)
-      expect([await done, seen.printed]).toEqual([undefined, letters.length])
-    }
-    await fake.printed(4)
-    expect([paperOf(fake), fake.kicks]).toEqual(['ABCD', 1])
-  })
+  ])(
+    'that lacks %j receives every job in full, and its drawer opens',
+    async ([lacks, outcome], { expect }) => {
+      await using own = await start({ lacks })
+      const { fake, printer } = own
+      expect(await printer.openDrawer()).toBe(outcome)
+      for (const letters of ['ABC', 'D']) {
+        const { seen, done } = print(printer, letters)
+        expect([await done, seen.printed]).toEqual([undefined, letters.length])
+      }
+      await fake.printed(4)
+      expect([paperOf(fake), fake.kicks]).toEqual(['ABCD', 1])
+    },
+  )
 
   it('without marks still holds the job when it runs out of paper', async ({ expect }) => {
     await using own = await start({ lacks: ['marks'] })
@@ -159,13 +162,16 @@ describe.concurrent('a printer', () => {
   it.for<[Make, number]>([
     [{}, 1],
     [{ lacks: ['marks', 'real-time'] }, 0],
-  ])('that is switched off during its second ticket fails the job: %j', async ([make, printed], { expect }) => {
-    await using own = await start(make)
-    own.fake.becomeAfter(1, 'off')
-    const { seen, done } = print(own.printer, 'ABC')
-    expect([await done, paperOf(own.fake), seen.printed]).toEqual(['off', 'A', printed])
-    expect(await own.printer.openDrawer()).toBe('shut')
-  })
+  ])(
+    'that is switched off during its second ticket fails the job: %j',
+    async ([make, printed], { expect }) => {
+      await using own = await start(make)
+      own.fake.becomeAfter(1, 'off')
+      const { seen, done } = print(own.printer, 'ABC')
+      expect([await done, paperOf(own.fake), seen.printed]).toEqual(['off', 'A', printed])
+      expect(await own.printer.openDrawer()).toBe('shut')
+    },
+  )
 
   it('that responds with garbage is sent no print data, and the garbage never confirms a piece', async () => {
     await using own = await start()

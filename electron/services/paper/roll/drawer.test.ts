@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Language } from '#shared/base/language'
 import { allEnglish } from '#shared/base/venue-languages'
-import { drawerPaper, type DocumentSubject } from '#shared/drawers/paper/index'
+import { type DocumentSubject, drawerPaper } from '#shared/drawers/paper/index'
 import { blinded, type Closing, type ShiftReportSection } from '#shared/drawers/report'
 import { catalogues } from '#shared/languages/all'
 import { createDecoder } from '../../../tools/testing/fake-printer/decode'
@@ -247,16 +247,19 @@ const others: DocumentSubject[] = [
   },
 ]
 
-it.each([58, 80, '80/42'] as const)('fits every document on a roll of %s without truncating anything', async width => {
-  for (const subject of [z, ...others])
-    for (const language of ['en', 'de'] as const) {
-      const roll = createPaper(rollWidth[width].dots)
-      const bytes = await rollBytes({ is: 'drawer', paper: paperOf(subject, language) }, width)
-      const sheets = createDecoder()
-        .take(bytes)
-        .flatMap(command => roll.take(command) ?? [])
-      expect(sheets).toMatchObject([{ fits: true, pictures: 0 }])
-      expect(sheets[0]?.lines.join('\n')).not.toContain('…')
-      expect(sheets[0]?.lines.filter(line => line.startsWith('___'))).toHaveLength(2)
-    }
-})
+it.each([58, 80, '80/42'] as const)(
+  'fits every document on a roll of %s without truncating anything',
+  async width => {
+    for (const subject of [z, ...others])
+      for (const language of ['en', 'de'] as const) {
+        const roll = createPaper(rollWidth[width].dots)
+        const bytes = await rollBytes({ is: 'drawer', paper: paperOf(subject, language) }, width)
+        const sheets = createDecoder()
+          .take(bytes)
+          .flatMap(command => roll.take(command) ?? [])
+        expect(sheets).toMatchObject([{ fits: true, pictures: 0 }])
+        expect(sheets[0]?.lines.join('\n')).not.toContain('…')
+        expect(sheets[0]?.lines.filter(line => line.startsWith('___'))).toHaveLength(2)
+      }
+  },
+)

@@ -40,7 +40,10 @@ const placed =
     })
 
 /** The page is as wide as the print head: 72 mm on an 80 mm roll, and 48 mm on a 58 mm roll. */
-export async function onRoll(papers: readonly Printable[], { widthMm }: PaperOfKind<'roll'>): Promise<PrintLayout> {
+export async function onRoll(
+  papers: readonly Printable[],
+  { widthMm }: PaperOfKind<'roll'>,
+): Promise<PrintLayout> {
   const roll = await drawnRoll(widthMm)
   for (const paper of papers) await layOut(roll, paper)
   const { heightDots, draw } = roll.pages(longestMm * dotsInMm)
@@ -70,7 +73,10 @@ export async function onStock(
 }
 
 /** The same pages as the PDFs, slightly reduced. Documents without a PDF layout use the roll layout. */
-export async function onSheets(papers: readonly Printable[], { size }: PaperOfKind<'sheet'>): Promise<PrintLayout> {
+export async function onSheets(
+  papers: readonly Printable[],
+  { size }: PaperOfKind<'sheet'>,
+): Promise<PrintLayout> {
   const { widthMm, heightMm } = sheetsMm[size]
   const [first] = papers
   if (first?.is === 'lines' || first?.is === 'test') {

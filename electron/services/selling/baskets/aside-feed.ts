@@ -1,6 +1,6 @@
 import { goodsMinor } from '#shared/orders/order-rules'
 import { seasonsIn } from '#shared/seasons/card'
-import type { BasketSummary, BasketSummaries } from '#shared/selling/baskets-contract'
+import type { BasketSummaries, BasketSummary } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
 import type { StoredBasket } from '../../../data/keyspace'
 import { Feed, type ReplicaState, venueCharges } from '../../../data/replica'

@@ -1,10 +1,10 @@
 import type { Log } from '../../../platform/logging/log'
-import { type ParkedBasketFeed, createAsideFeed } from './aside-feed'
+import { createAsideFeed, type ParkedBasketFeed } from './aside-feed'
 import { createExtending, type Extending } from './extending'
 import { takeLeftovers } from './leftovers'
 import { createPassingOn, type PassingOn } from './passing-on'
 import { createRelocations, type RelocationOptions } from './relocating'
-import { createSupervision, type BasketSupervision } from './supervision'
+import { type BasketSupervision, createSupervision } from './supervision'
 
 /** Basket operations other than holding places and selling them. */
 export interface BasketService extends Extending, PassingOn, BasketSupervision, ParkedBasketFeed {
@@ -12,7 +12,9 @@ export interface BasketService extends Extending, PassingOn, BasketSupervision, 
   takeLeftovers(): Promise<void>
 }
 
-export function createBaskets(options: RelocationOptions & { log: Log; holdTtlMs: () => number }): BasketService {
+export function createBaskets(
+  options: RelocationOptions & { log: Log; holdTtlMs: () => number },
+): BasketService {
   const relocations = createRelocations(options)
   return {
     ...createExtending({ ...options, relocations }),

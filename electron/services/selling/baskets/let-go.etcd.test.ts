@@ -133,7 +133,9 @@ describe('after a crash', () => {
 })
 
 describe('a till that was disconnected while its basket was taken', () => {
-  it('reports who has it, or that this is unknown if it has already been sold', { timeout: 30_000 }, async () => {
+  it('reports who has it, or that this is unknown if it has already been sold', {
+    timeout: 30_000,
+  }, async () => {
     const proxy = await venue.proxy()
     await using north = await start('T01', [proxy.address])
     await using south = await start('T02')

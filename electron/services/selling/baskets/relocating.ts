@@ -120,7 +120,11 @@ export function createRelocations(options: RelocationOptions): Relocations {
     }
   }
 
-  const refusalOf = (found: LocatedBasket, openBasket: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
+  const refusalOf = (
+    found: LocatedBasket,
+    openBasket: OpenBasket | undefined,
+    now: KeyValue | undefined,
+  ): Refusal => {
     if (openBasket) return baskets.adopt(openBasket, now)
     return takenBy(found.key) ?? new Refusal('BASKET_CHANGED', {})
   }
@@ -141,7 +145,9 @@ export function createRelocations(options: RelocationOptions): Relocations {
         const already = baskets.get(newBasketId)
         if (already) return already
         baskets.refuseSpent(newBasketId)
-        return withFound(from, (found, openBasket) => carryOut(found, openBasket, newBasketId, decide(found.stored)))
+        return withFound(from, (found, openBasket) =>
+          carryOut(found, openBasket, newBasketId, decide(found.stored)),
+        )
       }),
   }
 }

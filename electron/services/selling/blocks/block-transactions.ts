@@ -124,7 +124,9 @@ export function unblockStep(eventId: string, blocks: readonly ReadBlock[], seenA
 export function changeStep(blocks: readonly KeyValue[], change: (block: BlockClaim) => BlockClaim): Guarded {
   return {
     compare: blocks.map(asRead),
-    success: blocks.map(kv => put(kv.key, keyspace.claim.encode(change(keyspace.claim.edit(kv) as BlockClaim)))),
+    success: blocks.map(kv =>
+      put(kv.key, keyspace.claim.encode(change(keyspace.claim.edit(kv) as BlockClaim))),
+    ),
   }
 }
 

@@ -104,7 +104,9 @@ export interface ShopRefund {
 export const paidByShopPlan =
   (by: Seller, { shop, refundId, reference }: ShopRefund): PlanStep =>
   (order, numbers) => {
-    const due = dueFromShops(order).find(candidate => candidate.shop === shop && candidate.refund.refundId === refundId)
+    const due = dueFromShops(order).find(
+      candidate => candidate.shop === shop && candidate.refund.refundId === refundId,
+    )
     if (!due) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
     const paid = paying(order, [due.refund], refund => ({ ...asPaid(refund, by, numbers), reference }))
     return { ...paid, isUnattended: true }

@@ -99,7 +99,11 @@ async function takenBack(
   const order = isDoubleSale ? withReturned(before, before.goods ?? [], numbers.operationId) : before
   const amountMinor = isDoubleSale ? order.totalMinor : calledOffMinor(order, lines)
   const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers, lines)
-  const refunds = due.refunds.map((refund, n) => ({ ...refund, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
+  const refunds = due.refunds.map((refund, n) => ({
+    ...refund,
+    lines: n === 0 ? lines.map(placeOf) : [],
+    ...why,
+  }))
   return {
     order: { ...order, refunds: [...order.refunds, ...refunds] },
     action: 'refund',

@@ -8,7 +8,7 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { giftMoves, giftsSpent } from './gifts'
 import { requireStatus } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
-import { paymentsOf, requirePaid, type CollectionTender } from './tenders'
+import { type CollectionTender, paymentsOf, requirePaid } from './tenders'
 
 /*
  * Card payments, which bypass the cash drawer. Each card is a separate payment, pending until its device reports a final
@@ -119,7 +119,9 @@ export function settlePaymentPlan(
     const payments = withCard({ ...settled, status: outcome === 'refund-due' ? outcome : 'declined' }).map(
       (payment): Payment => {
         if (payment.status === 'pending') return { ...payment, status: 'declined' }
-        return payment.status === 'captured' && !payment.isDeposit ? { ...payment, status: 'refund-due' } : payment
+        return payment.status === 'captured' && !payment.isDeposit
+          ? { ...payment, status: 'refund-due' }
+          : payment
       },
     )
     const isDue = payments.some(({ status }) => status === 'refund-due')
@@ -186,7 +188,9 @@ function withChangeUsed(payments: readonly Payment[], tenders: readonly Collecti
     cash.tenderedMinor,
   )
   return {
-    payments: payments.map(payment => (inHand.includes(payment) ? { ...payment, tenderedMinor: payment.amountMinor } : payment)),
+    payments: payments.map(payment =>
+      inHand.includes(payment) ? { ...payment, tenderedMinor: payment.amountMinor } : payment,
+    ),
     tenders: tenders.map(tender => (tender === cash ? { ...cash, tenderedMinor } : tender)),
   }
 }

@@ -12,7 +12,7 @@ import { readBack } from '../places/conflicts'
 import type { Approved } from '../seller'
 import { sendUntilAnswered, unlessFull } from '../send'
 import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
-import { planned, type LoadedOrder } from './step-transaction'
+import { type LoadedOrder, planned } from './step-transaction'
 
 /** Applies steps to existing orders, each exactly once. */
 export interface OrderChanger {

@@ -27,7 +27,10 @@ import { requireNoInvoice } from './invoices'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
-type ReservationChange = Pick<Input<'orders', 'changeReservation'>, 'without' | 'retype' | 'withoutDonations'> & {
+type ReservationChange = Pick<
+  Input<'orders', 'changeReservation'>,
+  'without' | 'retype' | 'withoutDonations'
+> & {
   basket?: OpenBasket
 }
 
@@ -93,7 +96,9 @@ function withPriceTypes(state: ReplicaState, lines: readonly TicketLine[], price
   const singles = withPartyShares(
     lines.filter(line => !line.season).map(line => withPriceType(state, line, priceType)),
   )
-  return lines.flatMap(line => [...singles, ...ofSeasons].find(candidate => isSamePlace(candidate, line)) ?? [])
+  return lines.flatMap(
+    line => [...singles, ...ofSeasons].find(candidate => isSamePlace(candidate, line)) ?? [],
+  )
 }
 
 const pricesOf = (state: ReplicaState, { eventId, ticketType }: TicketLine) =>

@@ -8,7 +8,7 @@ import { paidOr, waitingOrSold } from './card-payments'
 import { giftsSpent } from './gifts'
 import { requireStatus } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
-import { paymentsOf, type CollectionTender } from './tenders'
+import { type CollectionTender, paymentsOf } from './tenders'
 import { dueBack } from './ways-back'
 
 /**

@@ -18,7 +18,7 @@ import { giftsSpent } from './gifts'
 import { creditOf, placeOf, refundsOf, requireKept, requireLeft, requireStatus } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
 import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
-import { paymentsOf, type RefundMethod, requirePaid, type CollectionTender } from './tenders'
+import { type CollectionTender, paymentsOf, type RefundMethod, requirePaid } from './tenders'
 
 /**
  * The total number of tickets that one order may exchange. The order stores its exchange history, and must fit into

@@ -29,7 +29,8 @@ export async function giftMoves(
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
       // A stranger may have the cancelled card, so it is only credited with amounts that it paid.
-      const isStrangers = balanceMinor === 0 && moved.some(movement => movement.code === code && movement.isOtherCard)
+      const isStrangers =
+        balanceMinor === 0 && moved.some(movement => movement.code === code && movement.isOtherCard)
       const isUnusable =
         gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
       if (!kv || !gift || gift.currency !== currency || isUnusable || balanceMinor + byMinor < 0)
@@ -45,7 +46,8 @@ export async function giftMoves(
       const after = {
         ...gift,
         ...(byMinor > 0 &&
-          (hasEnded(gift, Date.now()) || moved.some(movement => movement.code === code && movement.isRefund)) && {
+          (hasEnded(gift, Date.now()) ||
+            moved.some(movement => movement.code === code && movement.isRefund)) && {
             until: undefined,
           }),
         balanceMinor: balanceMinor + byMinor,

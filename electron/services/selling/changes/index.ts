@@ -1,3 +1,4 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
 import type { Order, Place, StepId } from '#shared/orders/order'
@@ -28,7 +29,6 @@ import { correctPaymentPlan, correctTenderedPlan } from './corrections'
 import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
 import { cancelInvoicePlan } from './invoices'
-import { Refusal } from '#shared/contract/refusals'
 import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
@@ -36,7 +36,7 @@ import { collectPlan, extendPlan, type ReleaseReason, releasePlan } from './rese
 import type { PlanStep } from './step-plan'
 import type { CollectionTender } from './tenders'
 
-export type { RefundMethod, CollectionTender } from './tenders'
+export type { CollectionTender, RefundMethod } from './tenders'
 
 type ServedOtherwise = 'get' | 'find' | 'view' | 'releaseReservation' | 'splitReservation' | 'settleStep'
 

@@ -13,7 +13,7 @@ import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
-import { paymentsOf, requirePaid, type CollectionTender } from './tenders'
+import { type CollectionTender, paymentsOf, requirePaid } from './tenders'
 
 /**
  * Pays the balance of a reservation or an invoice and collects it. If the payments include a card, the order first waits

@@ -7,9 +7,9 @@ import {
   type Begun,
   type BegunStep,
   createJournalMemory,
-  type SaleJournalLine,
   type NotSold,
   rememberedSales,
+  type SaleJournalLine,
   type UnreportedOperation,
 } from './journal-memory'
 import { startOfRecentPart } from './recent-part'
@@ -68,7 +68,8 @@ export interface Journal {
 export async function openJournal(path: string, log: Log): Promise<Journal> {
   const memory = createJournalMemory()
   await cutTornLine(path, log)
-  for await (const line of linesOf<SaleJournalLine>(path, log, await startOfRecentPart(path))) memory.take(line)
+  for await (const line of linesOf<SaleJournalLine>(path, log, await startOfRecentPart(path)))
+    memory.take(line)
   // The terminal may have died between recording its last sale and showing it.
   const latest = memory.latest === undefined ? undefined : memory.sold.get(memory.latest)
   if (latest && !openCard(latest))

@@ -81,7 +81,11 @@ export function createJournalMemory() {
   let latest: string | undefined
   let salesSinceSummary = 0
 
-  const end = <B extends Begun>(begun: Map<string, B>, id: string, line: SaleJournalLine & { untold?: boolean }) => {
+  const end = <B extends Begun>(
+    begun: Map<string, B>,
+    id: string,
+    line: SaleJournalLine & { untold?: boolean },
+  ) => {
     const ended = begun.get(id)
     begun.delete(id)
     if (!ended || !line.untold) return

@@ -1,13 +1,11 @@
 import { type BackgroundJob, backgroundJob } from '../../../cluster/background-job'
-import { put, unchanged } from '../../../cluster/etcd/txn'
+import type { Connection } from '../../../cluster/etcd/model'
+import { packed, put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, type StoredLostSale } from '../../../data/keyspace'
+import type { Replica } from '../../../data/replica'
 import type { PersistedValue } from '../../../terminal/kept'
 import type { TerminalParts, Uses } from '../../../terminal/uses'
-import { keepingTxn, keptFor } from '../lost-places'
-import { type Connection } from '../../../cluster/etcd/model'
-import { packed } from '../../../cluster/etcd/txn'
-import { type Replica } from '../../../data/replica'
-import { freeingTxn } from '../lost-places'
+import { freeingTxn, keepingTxn, keptFor } from '../lost-places'
 import { lostStep, missingSales } from './missing-sales'
 
 /**

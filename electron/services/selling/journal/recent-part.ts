@@ -1,5 +1,5 @@
 import { linesBackwards } from '../../../platform/files/lines-backwards'
-import { type SaleJournalLine, rememberedSales } from './journal-memory'
+import { rememberedSales, type SaleJournalLine } from './journal-memory'
 
 function isOf(bytes: Buffer, t: SaleJournalLine['t']): boolean {
   const start = `{"t":"${t}",`

@@ -8,7 +8,7 @@ import { put, remove } from '../../../cluster/etcd/txn'
 import { claimKey, keyspace, slotPart } from '../../../data/keyspace'
 import type { TestCluster } from '../../../tools/testing/cluster'
 import { startFaultProxy } from '../../../tools/testing/fault-proxy'
-import { bestOf, type TestHallOptions, hallTicket, openHall } from '../../../tools/testing/hall'
+import { bestOf, hallTicket, openHall, type TestHallOptions } from '../../../tools/testing/hall'
 import { cash, newSale, startTerminal, type TestTerminal } from '../../../tools/testing/terminal'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 import { holdOneOf } from './best-transaction'
@@ -33,7 +33,8 @@ afterEach(async () => {
   for (const terminal of terminals.splice(0)) await terminal[Symbol.asyncDispose]()
 })
 
-const open = (plan: Partial<TestHallOptions> = {}) => openHall(keys, { eventId, rows: 3, blocks: [4, 4], ...plan })
+const open = (plan: Partial<TestHallOptions> = {}) =>
+  openHall(keys, { eventId, rows: 3, blocks: [4, 4], ...plan })
 
 async function start(number: number, endpoints?: string[]): Promise<TestTerminal> {
   const terminal = await startTerminal(cluster, {

@@ -5,7 +5,7 @@ import { slotState } from '#shared/selling/occupancy'
 import type { KeyValue, OpResult } from '../../../cluster/etcd/model'
 import { flattened } from '../../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../../data/keyspace'
-import { type RequiredPlace, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../data/replica'
+import { placeAt, type ReplicaState, type RequiredPlace, rivalsOf, stateOf } from '../../../data/replica'
 
 /** The values that a failed transaction read back, one per key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type RequiredPlace, type ReplicaState, rivalsOf } from '../../../data/replica'
+import { type ReplicaState, type RequiredPlace, rivalsOf } from '../../../data/replica'
 
 /** The rivals of `wanted` that are among `places`. */
 export function rivalsAmong(

@@ -21,7 +21,9 @@ function holdOf(alternatives: number[][], held: number[], others: number) {
     mine,
     write: lines => [
       ...lines.map(line => put(claimKey(line), '')),
-      ...mine.filter(({ slot }) => !lines.some(line => line.slot === slot)).map(place => remove(claimKey(place))),
+      ...mine
+        .filter(({ slot }) => !lines.some(line => line.slot === slot))
+        .map(place => remove(claimKey(place))),
       put('basket', ''),
     ],
   })

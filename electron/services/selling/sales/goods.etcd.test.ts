@@ -105,7 +105,9 @@ it('sells a code only once, treats a repeated sale as one, and refuses merchandi
   const byCard = (till: TerminalClient) =>
     sell(till, [aGift('G1', 9_00)], [{ method: 'card', amountMinor: 9_00 }])
   const tries = await Promise.allSettled([byCard(page), byCard(other)])
-  expect(tries.flatMap(attempt => (attempt.status === 'rejected' ? attempt.reason.code : []))).toEqual(['CODE_TAKEN'])
+  expect(tries.flatMap(attempt => (attempt.status === 'rejected' ? attempt.reason.code : []))).toEqual([
+    'CODE_TAKEN',
+  ])
   await refused(sell(page, [aGift('G2', 5_00), aGift('g2', 5_00)]), 'CODE_TAKEN')
   await refused(sell(page, [aGift('G2', 0)]), 'BAD_REQUEST')
   await refused(

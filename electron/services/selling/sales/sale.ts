@@ -64,7 +64,10 @@ export const venueTimeNow = ({ replica, clock }: SalesOptions) =>
   venueClockMs(replica.state.presences, clock.now())
 
 /** What these tickets and goods cost with the venue's current fee and tax. */
-export const priced = ({ replica }: SalesOptions, tickets: PricedOrder & Pick<Order, 'currency' | 'goods'>) => {
+export const priced = (
+  { replica }: SalesOptions,
+  tickets: PricedOrder & Pick<Order, 'currency' | 'goods'>,
+) => {
   const charges = venueCharges(replica.state)
   const { fees, taxes } = charged(tickets, charges)
   return { charges, fees, taxes, totalMinor: owedMinor({ ...tickets, fees }) }

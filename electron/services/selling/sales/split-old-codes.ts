@@ -16,7 +16,9 @@ function withPartyCodesKept(
     const heir =
       first.isCodeShared &&
       isGoing(first) &&
-      all.find(ticket => isOfParty(ticket, first) && !isGoing(ticket) && !ticket.isCancelled && !ticket.isSplitOff)
+      all.find(
+        ticket => isOfParty(ticket, first) && !isGoing(ticket) && !ticket.isCancelled && !ticket.isSplitOff,
+      )
     if (!heir) continue
     all[all.indexOf(heir)] = { ...heir, code: first.code, isCodeShared: true, partyCode: undefined }
     all[n] = { ...first, code: undefined, isCodeShared: undefined }
@@ -35,14 +37,19 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   newOrderId: string,
 ): { stays: Order; goes: Goes & Pick<Order, 'elsewhere'>; reindexed: Op[] } {
   if (!elsewhere) return { stays, goes, reindexed: [] }
-  const isGoing = (ticket: OldTicket) => !ticket.isCancelled && goes.lines.some(line => isSamePlace(line, ticket))
+  const isGoing = (ticket: OldTicket) =>
+    !ticket.isCancelled && goes.lines.some(line => isSamePlace(line, ticket))
   const all = withPartyCodesKept(elsewhere.tickets, isGoing)
   const going = all.filter(isGoing)
   // The old order still lists them, so that a later import does not add them again.
-  const tickets = all.map(ticket => (going.includes(ticket) ? { ...ticket, code: undefined, isSplitOff: true } : ticket))
+  const tickets = all.map(ticket =>
+    going.includes(ticket) ? { ...ticket, code: undefined, isSplitOff: true } : ticket,
+  )
   const prefixesOf = (those: typeof tickets) =>
     new Set(
-      [elsewhere.number, ...those.map(ticket => ticket.code)].flatMap(text => (text ? oldCodePrefix(text) : [])),
+      [elsewhere.number, ...those.map(ticket => ticket.code)].flatMap(text =>
+        text ? oldCodePrefix(text) : [],
+      ),
     )
   const [prefixes, left] = [prefixesOf(going), prefixesOf(tickets)]
   return {

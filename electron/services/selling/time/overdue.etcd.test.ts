@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Released, PlaceSelection } from '#shared/selling/contract'
+import type { PlaceSelection, Released } from '#shared/selling/contract'
 import { systemClock } from '../../../platform/clock'
 import { buyingAt, newCustomerAt } from '../../../tools/testing/buying'
 import { newSale, seats, standing, type TestTerminal } from '../../../tools/testing/terminal'

@@ -95,7 +95,12 @@ function fitting(
   return singles
 }
 
-function ofOneType(state: ReplicaState, type: TicketType, entry: WaitingListRequest, besides: PlaceExclusions): SlotRequest[] {
+function ofOneType(
+  state: ReplicaState,
+  type: TicketType,
+  entry: WaitingListRequest,
+  besides: PlaceExclusions,
+): SlotRequest[] {
   const { eventId, sells, type: ticketType } = type
   const { count } = entry
   const inventory = state.inventories.get(eventId)

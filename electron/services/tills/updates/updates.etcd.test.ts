@@ -100,18 +100,21 @@ it.each([
 it.each([
   [1, 'damaged'],
   [0, 'majority'],
-])('restarts one of three voting nodes despite open baskets, with a fault tolerance of %i: %s', async (mayFail, problem) => {
-  const computers = {
-    way: 'three',
-    mayFail,
-    computers: [{ isThis: true, role: 'voter', node: 'leads' }],
-  } as Topology
-  const { updates, replica } = await looking(listOf('1.0.0'), { computers })
-  await held(await venue.start('T02'), 0)
-  await expect.poll(() => replica.state.baskets.size).toBe(1)
-  await updates.install({})
-  expect(updates.state().problem).toBe(problem)
-})
+])(
+  'restarts one of three voting nodes despite open baskets, with a fault tolerance of %i: %s',
+  async (mayFail, problem) => {
+    const computers = {
+      way: 'three',
+      mayFail,
+      computers: [{ isThis: true, role: 'voter', node: 'leads' }],
+    } as Topology
+    const { updates, replica } = await looking(listOf('1.0.0'), { computers })
+    await held(await venue.start('T02'), 0)
+    await expect.poll(() => replica.state.baskets.size).toBe(1)
+    await updates.install({})
+    expect(updates.state().problem).toBe(problem)
+  },
+)
 
 it.skipIf(process.platform === 'win32')(
   'does not block sales from using the disk while its folder hangs (a named pipe, which Windows lacks)',

@@ -1,7 +1,7 @@
 import type { Invocation } from '../../../hosts/cli/command'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
-import { interleavedPairs, type BenchPair } from '../measure'
+import { type BenchPair, interleavedPairs } from '../measure'
 import { bestInWords, bestResult } from './report'
 import { type BenchHall, type SellOutFigures, startTills } from './sell-out'
 

@@ -1,4 +1,4 @@
-import { compare, type BenchPair } from '../measure'
+import { type BenchPair, compare } from '../measure'
 import type { SellOutFigures } from './sell-out'
 
 /** The `--json` result: `ours` asks for the best seats, `raw` for any places. */

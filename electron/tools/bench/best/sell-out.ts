@@ -27,7 +27,11 @@ export interface BenchHall {
   blocks: readonly number[]
 }
 
-export async function startTills(cluster: TestCluster, count: number, venue: BenchHall): Promise<SellOutTills> {
+export async function startTills(
+  cluster: TestCluster,
+  count: number,
+  venue: BenchHall,
+): Promise<SellOutTills> {
   const namespace = cluster.freshNamespace()
   const keys = cluster.connection(namespace)
   const { endpoints } = cluster

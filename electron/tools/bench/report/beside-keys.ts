@@ -4,7 +4,7 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 import { readReport } from '../../../data/warehouse/reports/read'
 import type { Store } from '../../../data/warehouse/store'
-import { interleavedPairs, type BenchPair } from '../measure'
+import { type BenchPair, interleavedPairs } from '../measure'
 
 /** Revenue by type of event, in minor units. */
 type FiguresByKey = ReadonlyMap<string, number>

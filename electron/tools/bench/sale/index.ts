@@ -3,7 +3,7 @@ import type { Invocation } from '../../../hosts/cli/command'
 import { startCluster } from '../../testing/cluster'
 import { countOf, nodesOf, pairsOf } from '../flags'
 import { besideInWords, saleInWords } from './report'
-import { measureRow, type BenchRowName, titles } from './rows'
+import { type BenchRowName, measureRow, titles } from './rows'
 
 /**
  * `cli bench sale`: the orders per second that terminals commit, compared with bare clients that put exactly the same

@@ -1,4 +1,4 @@
-import { compare, type Estimate, type BenchPair } from '../measure'
+import { type BenchPair, compare, type Estimate } from '../measure'
 import type { ThroughputFigures } from './terminals'
 
 /** The `--json` result for one way of selling. */

@@ -1,8 +1,8 @@
 import type { Io } from '../../../hosts/cli/command'
 import type { TestCluster } from '../../testing/cluster'
-import { interleavedPairs, type BenchPair } from '../measure'
+import { type BenchPair, interleavedPairs } from '../measure'
 import { type SaleResult, saleResult } from './report'
-import { type ThroughputFigures, startTerminals, type TerminalsOptions } from './terminals'
+import { startTerminals, type TerminalsOptions, type ThroughputFigures } from './terminals'
 
 /**
  * How long each side of a pair runs under load. Sales still in flight at the end are not counted, so each client needs

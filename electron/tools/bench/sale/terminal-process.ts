@@ -3,7 +3,7 @@ import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { orderMinor, wanted } from '../arena'
 import { serveTasks } from '../processes'
 import { closedLoop, type Load } from './closed-loop'
-import { type BenchEvent, endTill, restock, sendAll, startTill, type BenchTill } from './till'
+import { type BenchEvent, type BenchTill, endTill, restock, sendAll, startTill } from './till'
 
 /*
  * A process that runs some of the terminals for `bench sale`, and as many bare clients. The bare clients replay the

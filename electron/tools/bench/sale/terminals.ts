@@ -8,7 +8,7 @@ import { percentile } from '../latencies'
 import { usedSeconds, writtenBytes } from '../process-costs'
 import { startTerminalProcesses } from '../terminal-processes'
 import type { Load } from './closed-loop'
-import type { BenchTerminalTasks, BenchSaleMode } from './terminal-process'
+import type { BenchSaleMode, BenchTerminalTasks } from './terminal-process'
 
 /** The figures of one period of load. */
 export interface ThroughputFigures {

@@ -41,7 +41,11 @@ export async function startTill(
 }
 
 /** Prepares the bare client's requests from the orders its terminal `made`, outside the measured time. */
-export function restock({ bare, stock }: BenchTill, { eventId, bareRevision }: BenchEvent, made: Txn[][]): void {
+export function restock(
+  { bare, stock }: BenchTill,
+  { eventId, bareRevision }: BenchEvent,
+  made: Txn[][],
+): void {
   bare.learn(ticketTypeKey(eventId), bareRevision)
   for (const order of made) stock.add(order)
   stock.fill(Math.max(50, stockFactor * made.length))

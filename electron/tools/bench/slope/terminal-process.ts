@@ -1,7 +1,7 @@
 import { cash, newSale } from '../../testing/terminal'
 import { orderMinor, ticketTypeKey, wanted } from '../arena'
 import { serveTasks } from '../processes'
-import { type BenchEvent, endTill, startTill, type BenchTill } from '../sale/till'
+import { type BenchEvent, type BenchTill, endTill, startTill } from '../sale/till'
 
 /* The `bench slope` terminal for one cluster, paired with a bare client. */
 

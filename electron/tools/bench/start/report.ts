@@ -1,4 +1,4 @@
-import { compare, type BenchPair } from '../measure'
+import { type BenchPair, compare } from '../measure'
 
 /** The two phases of one start. */
 export interface StartupTimes {

@@ -19,7 +19,9 @@ export function yearsResult(all: readonly AgedVenueResult[]) {
       Math.round(median(starts.flatMap(start => figure(start) ?? [])))
     const ratio = (figure: (start: AgedStartupFigures) => number) =>
       Number(
-        median(starts.map((start, round) => figure(start) / figure(all[0]?.starts[round] ?? start))).toFixed(2),
+        median(starts.map((start, round) => figure(start) / figure(all[0]?.starts[round] ?? start))).toFixed(
+          2,
+        ),
       )
     const whole = (start: AgedStartupFigures) => start.etcdMs + start.tillMs
     return {

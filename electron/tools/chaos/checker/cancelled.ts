@@ -1,5 +1,5 @@
 import type { HistoryStep } from '../history'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 /** Checks that an event has no claims once its cancellation is marked done, and never gets any again. */
 export class Cancelled {

@@ -1,5 +1,5 @@
 import type { ChaosAttempt, HistoryStep } from '../history'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 /*
  * Tracks cash through the history. Cash that an order takes or refunds in a revision belongs to the tray in its till at
@@ -18,10 +18,13 @@ type ShiftRef = { number: number } | undefined
 
 /** The cash that an order has brought in so far. */
 function cashIn(order: CashRecordValue): number {
-  const { payments = [], refunds = [] } = (order ?? {}) as Partial<Record<'payments' | 'refunds', ChaosPayment[]>>
+  const { payments = [], refunds = [] } = (order ?? {}) as Partial<
+    Record<'payments' | 'refunds', ChaosPayment[]>
+  >
   const sum = (all: ChaosPayment[]) =>
     all.reduce(
-      (total, payment) => total + (payment.method === 'cash' ? payment.amountMinor + (payment.roundingMinor ?? 0) : 0),
+      (total, payment) =>
+        total + (payment.method === 'cash' ? payment.amountMinor + (payment.roundingMinor ?? 0) : 0),
       0,
     )
   const taken = payments.filter(({ status }) => status === 'captured' || status === 'refund-due')
@@ -41,7 +44,11 @@ export class Cash {
   readonly #waitsIn = new Map<string, ShiftRef>()
 
   /** `before` and `after` are the store before and after this revision. */
-  violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+  violations(
+    { revision, changes }: HistoryStep,
+    before: ChaosKeyspace,
+    after: ChaosKeyspace,
+  ): ChaosViolation[] {
     const written = (kind: string) => changes.map(({ key }) => key).filter(key => isKind(kind, key))
     const record = after.get(written('audit')[0] ?? '')?.value
     return [

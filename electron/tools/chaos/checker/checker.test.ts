@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { ChaosAttempt, ChaosHistory, AttemptOutcome, HistoryStep, Subject, HistoryWrite } from '../history'
+import type {
+  AttemptOutcome,
+  ChaosAttempt,
+  ChaosHistory,
+  HistoryStep,
+  HistoryWrite,
+  Subject,
+} from '../history'
 import { check } from '.'
 import { livePlaces } from './orders'
 

@@ -1,6 +1,6 @@
 import type { HistoryStep } from '../history'
 import { livePlaces } from './orders'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 /*
  * Checks that a voucher or gift card changes in the same revision as the orders that sell, spend or refund it, and by the
@@ -32,7 +32,11 @@ function addTaken(sums: CodeBalances, value: CodeRecordValue, sign: 1 | -1): voi
 }
 
 /** `before` and `after` are the store before and after this revision. */
-export function codeViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+export function codeViolations(
+  { revision, changes }: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   const taken: CodeBalances = new Map()
   for (const { key } of changes.filter(each => isKind('order', each.key))) {
     addTaken(taken, before.get(key)?.value, -1)

@@ -1,5 +1,5 @@
 import type { HistoryStep } from '../history'
-import { isKind, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, isKind } from './world'
 
 /** When a write took effect, as the observer saw it. */
 export interface Effect {
@@ -56,7 +56,12 @@ export function operationsOf(value: Record<string, unknown> | undefined): string
 }
 
 /** Records a revision's effects. */
-export function noteEffects(effects: Effects, step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): void {
+export function noteEffects(
+  effects: Effects,
+  step: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): void {
   const { revision, at } = step
   const noteAs = <E extends Effect>(map: Map<string, E[]>, id: string, effect: E) => {
     const list = map.get(id)

@@ -4,7 +4,7 @@ import { Cancelled } from './cancelled'
 import { codeViolations } from './codes'
 import { Ends } from './ends'
 import { planViolations } from './plans'
-import { applied, type ChaosViolation, type ChaosKeyspace } from './world'
+import { applied, type ChaosKeyspace, type ChaosViolation } from './world'
 
 /* Tests the checks of expiry, vouchers, gift cards and moves to another plan on small made-up histories. */
 

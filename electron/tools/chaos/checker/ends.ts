@@ -1,5 +1,5 @@
 import type { HistoryStep } from '../history'
-import { isKind, type ChaosRecord, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosRecord, type ChaosViolation, isKind } from './world'
 
 /** The audit trail's actions for expiry. */
 const byTime = new Set(['reservation-expired', 'block-ran-out'])

@@ -1,5 +1,5 @@
 import type { ChaosAttempt, HistoryStep } from '../history'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 interface ChaosPassage {
   scanId: string
@@ -9,13 +9,18 @@ interface ChaosPassage {
 
 const passagesAt = (world: ChaosKeyspace, key: string) =>
   (isKind('entry', key) ? (world.get(key)?.value.passages ?? []) : []) as ChaosPassage[]
-const notIn = (others: ChaosPassage[]) => (one: ChaosPassage) => others.every(({ scanId }) => scanId !== one.scanId)
+const notIn = (others: ChaosPassage[]) => (one: ChaosPassage) =>
+  others.every(({ scanId }) => scanId !== one.scanId)
 
 /**
  * An entry is append-only. No one exits in a chaos test, so a second admission requires an usher's override or an offline
  * door.
  */
-export function entryViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+export function entryViolations(
+  { revision, changes }: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   return changes.flatMap(({ key }) => {
     const [was, is] = [passagesAt(before, key), passagesAt(after, key)]
     const say =
@@ -30,7 +35,10 @@ export function entryViolations({ revision, changes }: HistoryStep, before: Chao
 }
 
 /** Checks that, at the end, every admission is recorded once and no rejected scan is recorded. */
-export function admissionViolations(attempts: readonly ChaosAttempt[], world: ChaosKeyspace): ChaosViolation[] {
+export function admissionViolations(
+  attempts: readonly ChaosAttempt[],
+  world: ChaosKeyspace,
+): ChaosViolation[] {
   const recorded = [...world.keys()].flatMap(key => passagesAt(world, key))
   return attempts.flatMap(({ id, subject, outcome, stepId: result }): ChaosViolation[] => {
     if (subject.does !== 'admit') return []

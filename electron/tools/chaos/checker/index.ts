@@ -14,7 +14,7 @@ import { priceViolations } from './prices'
 import { slotViolations } from './slots'
 import { trailOf } from './trail'
 import { WaitingLine } from './waiting'
-import { applied, isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { applied, type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 export type { ChaosViolation } from './world'
 
@@ -115,7 +115,11 @@ function endViolations(history: ChaosHistory, world: ChaosKeyspace): ChaosViolat
   ]
 }
 
-function pictureViolations(picture: ReplicaSnapshot, world: ChaosKeyspace, revision: number): ChaosViolation[] {
+function pictureViolations(
+  picture: ReplicaSnapshot,
+  world: ChaosKeyspace,
+  revision: number,
+): ChaosViolation[] {
   const { terminalId } = picture
   const say = (about: string): ChaosViolation => ({
     rule: 'replica-differs',

@@ -1,8 +1,12 @@
 import type { HistoryStep } from '../history'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 /** Checks that a place taken from a block stays linked to that block, and cannot be claimed while it is returning to it. */
-export function lentViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+export function lentViolations(
+  { revision, changes }: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   return changes.flatMap(({ key }): ChaosViolation[] => {
     if (!isKind('claim', key)) return []
     const [had, has] = [before.get(key)?.value, after.get(key)?.value]

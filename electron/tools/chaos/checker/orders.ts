@@ -1,6 +1,6 @@
 import type { HistoryStep } from '../history'
 import { operationsOf } from './effects'
-import { claimOf, isKind, linesOf, type PlaceRef, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, claimOf, isKind, linesOf, type PlaceRef } from './world'
 
 /** The statuses in which an order has places. */
 const withPlaces = new Set(['sold', 'reserved', 'paying'])
@@ -34,7 +34,11 @@ export function livePlaces(value: Record<string, unknown> | undefined): string[]
 export class Places {
   readonly #orders = new Map<string, string>()
 
-  violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+  violations(
+    { revision, changes }: HistoryStep,
+    before: ChaosKeyspace,
+    after: ChaosKeyspace,
+  ): ChaosViolation[] {
     const orders = changes.filter(({ key }) => isKind('order', key)).map(({ key }) => key)
     const violations: ChaosViolation[] = []
     for (const key of orders)

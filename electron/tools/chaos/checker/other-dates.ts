@@ -1,5 +1,5 @@
 import type { ChaosAttempt, HistoryStep } from '../history'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 /** Checks that a postponement records the event's previous start, and changes no place or order. */
 export function postponementViolations(
@@ -23,7 +23,10 @@ export function postponementViolations(
  * Checks that, at the end, at most one order replaces the tickets that a step removed, and that every successful attempt
  * returned that order.
  */
-export function rebookingViolations(attempts: readonly ChaosAttempt[], world: ChaosKeyspace): ChaosViolation[] {
+export function rebookingViolations(
+  attempts: readonly ChaosAttempt[],
+  world: ChaosKeyspace,
+): ChaosViolation[] {
   const made = new Map<string, string[]>()
   for (const { value } of world.values())
     for (const { lostIn, orderId } of (value.rebooked ?? []) as { lostIn: string; orderId: string }[])

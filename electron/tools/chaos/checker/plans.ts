@@ -1,6 +1,6 @@
 import type { HistoryStep } from '../history'
 import { livePlaces } from './orders'
-import { isKind, isMovedIn, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, isKind, isMovedIn } from './world'
 
 /*
  * Checks moves to another plan: each order keeps the same number of places, no seat missing from the plan is claimed, and
@@ -8,7 +8,11 @@ import { isKind, isMovedIn, type ChaosViolation, type ChaosKeyspace } from './wo
  */
 
 /** `before` and `after` are the store before and after this revision. */
-export function planViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+export function planViolations(
+  { revision, changes }: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   const violations: ChaosViolation[] = []
   const say = (rule: string, counts: ChaosViolation['counts'], about: string) =>
     void violations.push({ rule, counts, revision, about })

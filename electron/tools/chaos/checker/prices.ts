@@ -1,5 +1,13 @@
 import type { HistoryStep } from '../history'
-import { claimOf, isKind, isMovedIn, type ChaosTicketLine, linesOf, type ChaosViolation, type ChaosKeyspace } from './world'
+import {
+  type ChaosKeyspace,
+  type ChaosTicketLine,
+  type ChaosViolation,
+  claimOf,
+  isKind,
+  isMovedIn,
+  linesOf,
+} from './world'
 
 /** What a ticket type and a package have in common. Only a package's prices name a zone. */
 interface ChaosPriceList {
@@ -9,7 +17,11 @@ interface ChaosPriceList {
 }
 
 /** Checks that a newly claimed place is on sale at that revision, at that revision's price. */
-export function priceViolations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+export function priceViolations(
+  { revision, changes }: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   const taken = new Set(
     changes.filter(({ key }) => isKind('claim', key) && !before.has(key)).map(({ key }) => key),
   )
@@ -41,7 +53,11 @@ function hasListedPrice(line: ChaosTicketLine, world: ChaosKeyspace): boolean {
 }
 
 /** The dates of a season ticket add up to the package's price, and share it in proportion to their single prices. */
-function hasItsShare(line: ChaosTicketLine, lines: readonly ChaosTicketLine[], world: ChaosKeyspace): boolean {
+function hasItsShare(
+  line: ChaosTicketLine,
+  lines: readonly ChaosTicketLine[],
+  world: ChaosKeyspace,
+): boolean {
   const { season } = line
   if (!season) return true
   const listed: ChaosPriceList | undefined = world.get(`package:${season.packageId}`)?.value

@@ -1,5 +1,5 @@
 import type { HistoryStep } from '../history'
-import { claimOf, isKind, linesOf, type ChaosRecord, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosRecord, type ChaosViolation, claimOf, isKind, linesOf } from './world'
 
 /*
  * Checks every claim's transitions: free → held → sold → free, each made by its owner. A slot may change owner only in
@@ -30,7 +30,11 @@ function ownerOf(key: string, claim: ChaosRecord | undefined): string | undefine
 }
 
 /** `before` and `after` are the store before and after this revision. */
-export function slotViolations(step: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+export function slotViolations(
+  step: HistoryStep,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   const { revision } = step
   const violations: ChaosViolation[] = []
   const written = new Set(step.changes.map(({ key }) => key))
@@ -76,7 +80,12 @@ export function slotViolations(step: HistoryStep, before: ChaosKeyspace, after: 
 }
 
 /** Checks that a basket and its claims share one lease, and that a place removed from it leaves no hold behind. */
-function basketViolations(revision: number, key: string, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+function basketViolations(
+  revision: number,
+  key: string,
+  before: ChaosKeyspace,
+  after: ChaosKeyspace,
+): ChaosViolation[] {
   const basket = after.get(key)
   const lines = basket ? linesOf(basket.value) : []
   const violations: ChaosViolation[] = []

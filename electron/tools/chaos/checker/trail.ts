@@ -1,4 +1,4 @@
-import type { ChaosAttempt, ChaosHistory, Subject, HistoryWrite } from '../history'
+import type { ChaosAttempt, ChaosHistory, HistoryWrite, Subject } from '../history'
 import { isKind, linesOf, parsed } from './world'
 
 /** The most lines printed for one violation. */
@@ -13,7 +13,10 @@ const namedKey =
  * Lists the writes and attempts that involve the keys and ids in `about`, in the order observed, as a starting point for
  * debugging. Times are in milliseconds since the chaos test began.
  */
-export function trailOf(about: string, { steps, attempts }: Pick<ChaosHistory, 'steps' | 'attempts'>): string[] {
+export function trailOf(
+  about: string,
+  { steps, attempts }: Pick<ChaosHistory, 'steps' | 'attempts'>,
+): string[] {
   const ids = new Set(about.match(drawnId))
   const keys = new Set(about.match(namedKey))
   const attempted = new Set(about.match(attemptId))

@@ -1,5 +1,5 @@
 import type { HistoryStep } from '../history'
-import { claimOf, isKind, type ChaosViolation, type ChaosKeyspace } from './world'
+import { type ChaosKeyspace, type ChaosViolation, claimOf, isKind } from './world'
 
 /**
  * Checks that each entry gets one offer, in order, and that other sales leave enough places for those waiting. In a chaos
@@ -9,7 +9,11 @@ export class WaitingLine {
   /** The keys of the entries without an offer, in the order in which they were written. */
   readonly #line = new Set<string>()
 
-  violations({ revision, changes }: HistoryStep, before: ChaosKeyspace, after: ChaosKeyspace): ChaosViolation[] {
+  violations(
+    { revision, changes }: HistoryStep,
+    before: ChaosKeyspace,
+    after: ChaosKeyspace,
+  ): ChaosViolation[] {
     const violations: ChaosViolation[] = []
     const [first = ''] = this.#line
     const entries = changes.filter(({ key }) => isKind('wish', key))

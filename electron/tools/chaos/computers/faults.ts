@@ -24,7 +24,11 @@ async function untilSold(computers: Computer[], since = performance.now()): Prom
   return performance.now() - since
 }
 
-async function powerCut(stage: ComputerFaultContext, one: Computer, whileOff?: () => Promise<void>): Promise<number> {
+async function powerCut(
+  stage: ComputerFaultContext,
+  one: Computer,
+  whileOff?: () => Promise<void>,
+): Promise<number> {
   const at = performance.now()
   one.cutPower()
   const ms = await untilSold(besides(stage, one), at)

@@ -8,7 +8,7 @@ import { ensureBuilt } from '../../testing/built'
 import type { Computer } from '../../testing/computers/computer'
 import { lackedAt, openVenueAt, Site, untilThree } from '../../testing/computers/site'
 import { until } from '../../testing/computers/until'
-import { faults, type ComputerFaultContext } from './faults'
+import { type ComputerFaultContext, faults } from './faults'
 
 interface ComputerChaosOptions {
   seed: number

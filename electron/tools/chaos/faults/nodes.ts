@@ -8,7 +8,11 @@ export const theLeader = async (arena: ChaosEnvironment) => (await arena.cluster
 const majority = ({ cluster, random }: ChaosEnvironment) =>
   random.shuffled(cluster.nodes).slice(0, Math.floor(cluster.nodes.length / 2) + 1)
 
-async function killAndRevive({ cluster, strike }: ChaosEnvironment, nodes: readonly NodeAddress[], deadMs: number) {
+async function killAndRevive(
+  { cluster, strike }: ChaosEnvironment,
+  nodes: readonly NodeAddress[],
+  deadMs: number,
+) {
   strike()
   await Promise.all(nodes.map(node => cluster.kill(node)))
   await pause(deadMs)
@@ -16,7 +20,11 @@ async function killAndRevive({ cluster, strike }: ChaosEnvironment, nodes: reado
   await cluster.whole()
 }
 
-async function freezeAndThaw({ cluster, strike }: ChaosEnvironment, nodes: readonly NodeAddress[], frozenMs: number) {
+async function freezeAndThaw(
+  { cluster, strike }: ChaosEnvironment,
+  nodes: readonly NodeAddress[],
+  frozenMs: number,
+) {
   strike()
   await Promise.all(nodes.map(node => cluster.freeze(node)))
   await pause(frozenMs)

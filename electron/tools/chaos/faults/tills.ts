@@ -22,7 +22,11 @@ async function spoil(
 }
 
 /** Sets the network `Weather` of some tills for a while. A till that is restarting gets `fair`. */
-async function weather(arena: ChaosEnvironment, kind: Exclude<Weather, 'fair'>, forMs: number): Promise<void> {
+async function weather(
+  arena: ChaosEnvironment,
+  kind: Exclude<Weather, 'fair'>,
+  forMs: number,
+): Promise<void> {
   const tills = some(arena)
   arena.strike()
   await Promise.all(tills.map(till => till.weather(kind).catch(() => undefined)))

@@ -1,7 +1,7 @@
 import { ClusterFailure, type Connection, type Txn, type TxnResult } from '../../../cluster/etcd/model'
 import { contestedSeats, dyingTills, type Hunting, quietTills } from './hunting'
 import { isTombstone } from './messages'
-import type { MutantContext, Mutant } from './mutant'
+import type { Mutant, MutantContext } from './mutant'
 
 /* Mutants that draw the wrong conclusion from a missing response. */
 

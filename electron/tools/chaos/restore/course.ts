@@ -1,4 +1,4 @@
-import { isKind, type ChaosRecord } from '../checker/world'
+import { type ChaosRecord, isKind } from '../checker/world'
 import type { ChaosOptions, Restore } from '../options'
 import type { RestoredCluster } from './cluster'
 import type { ChaosShop } from './shop'

@@ -13,7 +13,12 @@ const orderEveryMs = 700
 const tryRevokedEveryMs = 50
 
 /** A web shop that orders through any running till. It repeats its calls, even those that got a response. */
-export function openShop(key: ShopApiKey, tills: readonly RestoreTestTill[], world: ChaosKeyspace, random: Random) {
+export function openShop(
+  key: ShopApiKey,
+  tills: readonly RestoreTestTill[],
+  world: ChaosKeyspace,
+  random: Random,
+) {
   const calls: (ShopCall & { body: unknown })[] = []
   let servedRevoked = 0
   let isOpen = true

@@ -4,7 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/etcd/model'
 import { refusalOf } from '../../../terminal/refusing'
 import { sharedNow } from '../../bench/clock'
-import type { ChaosAttempt, AttemptOutcome, Subject } from '../history'
+import type { AttemptOutcome, ChaosAttempt, Subject } from '../history'
 
 /*
  * A terminal's log of attempts, with one line when an attempt begins and one when it ends. Writes are unbuffered, so

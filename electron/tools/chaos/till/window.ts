@@ -67,7 +67,11 @@ export function forget(window: ChaosWindow, basket: ChaosBasket): void {
 const remembered = 30
 
 /** Remembers an acknowledged sale, so that its tickets can be returned later. */
-export function remember(window: ChaosWindow, order: Order, lines: readonly TicketLine[] = order.lines): void {
+export function remember(
+  window: ChaosWindow,
+  order: Order,
+  lines: readonly TicketLine[] = order.lines,
+): void {
   const others = window.sold.filter(other => other.order.orderId !== order.orderId)
   window.sold = [...others, { order, lines }].slice(-remembered)
 }

@@ -3,10 +3,10 @@ import type { NodeRuleFilter } from './rules'
 import {
   type Disk,
   emptyDisk,
+  type NodeModelState,
   type NodeName,
   newNote,
   nodeNames,
-  type NodeModelState,
   withNode,
   withNote,
 } from './state'
@@ -15,7 +15,11 @@ import {
  * An operator restarts the cluster from one node, and is shown which sales that node is missing. The node starts with
  * enough empty nodes to form a majority.
  */
-export function goOnFrom(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
+export function goOnFrom(
+  state: NodeModelState,
+  name: NodeName,
+  keeps: NodeRuleFilter,
+): NodeModelState | undefined {
   const { disk } = state.nodes[name]
   const voters = disk ? votersAt(disk, disk.committed) : []
   if (state.application !== 'asks' || !disk || !voters.includes(disk.member)) return undefined
@@ -45,7 +49,10 @@ export function goOnFrom(state: NodeModelState, name: NodeName, keeps: NodeRuleF
 }
 
 /** The sales that the page reports as missing, because they are in the tills' journals but not on this node. */
-function told({ confirmed, missing = [] }: NodeModelState, { log }: Disk): Pick<NodeModelState, 'confirmed' | 'missing'> {
+function told(
+  { confirmed, missing = [] }: NodeModelState,
+  { log }: Disk,
+): Pick<NodeModelState, 'confirmed' | 'missing'> {
   const there = new Set(salesOf(log).map(({ id }) => id))
   const known = [...confirmed, ...missing]
   return {

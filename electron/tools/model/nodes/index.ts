@@ -1,10 +1,10 @@
-import type { RuleFilter, ProtocolModel, ProtocolScenario as ModelScenario } from '../model'
+import type { ProtocolScenario as ModelScenario, ProtocolModel, RuleFilter } from '../model'
 import { createNumbering } from '../numbering'
 import type { StateSpace } from '../search'
 import { whatIsWrong } from './properties'
 import { rules } from './rules'
 import { beyondTheRules, type NodeScenario, scenarios } from './scenarios'
-import { firstState, type NodeFaultBudget, nodeNames, type NodeModelState } from './state'
+import { firstState, type NodeFaultBudget, type NodeModelState, nodeNames } from './state'
 import { stepsFrom } from './steps'
 
 /** Models how the embedded cluster's nodes are started, replaced and abandoned, using three nodes with logs and votes. */
@@ -20,7 +20,11 @@ function asModelScenario(scenario: NodeScenario): ModelScenario {
   return { ...scenario, worldOf: (keeps, more = 0) => worldOf(scenario, keeps, more) }
 }
 
-function worldOf({ given = [], faults }: NodeScenario, keeps: RuleFilter, more: number): StateSpace<NodeModelState> {
+function worldOf(
+  { given = [], faults }: NodeScenario,
+  keeps: RuleFilter,
+  more: number,
+): StateSpace<NodeModelState> {
   const {
     sales = 1,
     notes = 0,

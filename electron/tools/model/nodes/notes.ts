@@ -1,6 +1,14 @@
 import { agreesAt, leadersDisk } from './raft'
 import type { NodeRuleFilter } from './rules'
-import { type Disk, type NodeName, type ModelNodeNote, newNote, nodeNames, type NodeModelState, withNote } from './state'
+import {
+  type Disk,
+  type ModelNodeNote,
+  type NodeModelState,
+  type NodeName,
+  newNote,
+  nodeNames,
+  withNote,
+} from './state'
 
 /* The notes that `cluster.json` keeps on each node, and how the application interprets them. */
 

@@ -1,5 +1,5 @@
 import { canElect, isMember, leadersDisk, salesOf } from './raft'
-import { nodeNames, type NodeModelState, withNode } from './state'
+import { type NodeModelState, nodeNames, withNode } from './state'
 
 /** The safety properties, most serious first. A trace is labelled with the first property it violates. */
 const properties: { wrong: string; violated(state: NodeModelState): boolean }[] = [

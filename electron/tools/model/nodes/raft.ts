@@ -1,4 +1,12 @@
-import { type Disk, type RaftLogEntry, type NodeName, nodeNames, type NodeModelSale, type NodeModelState, withNode } from './state'
+import {
+  type Disk,
+  type NodeModelSale,
+  type NodeModelState,
+  type NodeName,
+  nodeNames,
+  type RaftLogEntry,
+  withNode,
+} from './state'
 
 /* The parts of Raft that the model needs: log replication and elections. */
 
@@ -6,10 +14,12 @@ import { type Disk, type RaftLogEntry, type NodeName, nodeNames, type NodeModelS
 export const votersAt = ({ log }: Disk, committed: number): readonly number[] =>
   log.slice(0, committed).findLast(({ voters }) => voters)?.voters ?? []
 
-export const salesOf = (log: readonly RaftLogEntry[]): NodeModelSale[] => log.flatMap(({ sale }) => sale ?? [])
+export const salesOf = (log: readonly RaftLogEntry[]): NodeModelSale[] =>
+  log.flatMap(({ sale }) => sale ?? [])
 
 /** The leader's disk. */
-export const leadersDisk = ({ leader, nodes }: NodeModelState): Disk | undefined => leader && nodes[leader].disk
+export const leadersDisk = ({ leader, nodes }: NodeModelState): Disk | undefined =>
+  leader && nodes[leader].disk
 
 /** Whether the leader can acknowledge writes, which requires a majority to have an entry from its term. */
 export const isServing = (state: NodeModelState): boolean => {
@@ -78,7 +88,11 @@ function confirm(state: NodeModelState): NodeModelState {
 }
 
 /** Elects `candidate` with the votes of `supporters`, if they make a majority and no supporter's log is ahead. */
-export function elect(state: NodeModelState, candidate: NodeName, supporters: readonly NodeName[]): NodeModelState | undefined {
+export function elect(
+  state: NodeModelState,
+  candidate: NodeName,
+  supporters: readonly NodeName[],
+): NodeModelState | undefined {
   const own = state.nodes[candidate].disk
   const electorate = own ? votersAt(own, own.committed) : []
   const voting = [candidate, ...supporters]

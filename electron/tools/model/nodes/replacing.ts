@@ -1,12 +1,16 @@
 import { isWhole } from './notes'
 import { append, isServing, leadersDisk, votersAt } from './raft'
 import type { NodeRuleFilter } from './rules'
-import { emptyDisk, type NodeName, newNote, type NodeModelState, withNode, withNote } from './state'
+import { emptyDisk, type NodeModelState, type NodeName, newNote, withNode, withNote } from './state'
 
 /* How a damaged node rejoins once the others are serving. */
 
 /** Removes the node from the cluster's members. */
-export function removeMember(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
+export function removeMember(
+  state: NodeModelState,
+  name: NodeName,
+  keeps: NodeRuleFilter,
+): NodeModelState | undefined {
   const member = memberOf(state, name)
   if (!keeps('newMember') || !isReplaced(state, name, keeps) || !state.voters.includes(member))
     return undefined
@@ -14,7 +18,11 @@ export function removeMember(state: NodeModelState, name: NodeName, keeps: NodeR
 }
 
 /** The node rejoins empty, as a new non-voting member. */
-export function comeBack(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
+export function comeBack(
+  state: NodeModelState,
+  name: NodeName,
+  keeps: NodeRuleFilter,
+): NodeModelState | undefined {
   const member = memberOf(state, name)
   if (!isReplaced(state, name, keeps)) return undefined
   if (!keeps('newMember')) return withNode(state, name, { runs: true, disk: emptyDisk(member) })
@@ -29,7 +37,11 @@ export function comeBack(state: NodeModelState, name: NodeName, keeps: NodeRuleF
 }
 
 /** Promotes a node that has caught up to a voter. The application records the promotion in its notes first. */
-export function getVote(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
+export function getVote(
+  state: NodeModelState,
+  name: NodeName,
+  keeps: NodeRuleFilter,
+): NodeModelState | undefined {
   const [{ disk }, note, leaders] = [state.nodes[name], state.notes[name], leadersDisk(state)]
   if (!disk || !note || !leaders || state.voters.includes(disk.member) || !isSettled(state)) return undefined
   if (disk.member !== note.member) return undefined

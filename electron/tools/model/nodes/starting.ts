@@ -4,10 +4,10 @@ import type { NodeRuleFilter } from './rules'
 import {
   emptyDisk,
   foundingLog,
+  type NodeModelState,
   type NodeName,
   newNote,
   nodeNames,
-  type NodeModelState,
   withNode,
   withNote,
 } from './state'
@@ -66,7 +66,11 @@ export function isAmongFirst(state: NodeModelState, name: NodeName, keeps: NodeR
 }
 
 /** Starts or restarts a node. */
-export function startNode(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): NodeModelState | undefined {
+export function startNode(
+  state: NodeModelState,
+  name: NodeName,
+  keeps: NodeRuleFilter,
+): NodeModelState | undefined {
   const [{ disk, runs }, note] = [state.nodes[name], state.notes[name]]
   if (state.application !== 'runs' || runs || !note || note.isOut) return undefined
   const isChecked = keeps(state.leader ? 'restartChecked' : 'wholeOnly')
@@ -79,5 +83,8 @@ export const endNode = (state: NodeModelState, name: NodeName): NodeModelState =
   ...(state.leader === name && { leader: undefined, committed: 0 }),
 })
 
-export const startAll = (state: NodeModelState, names: readonly NodeName[], keeps: NodeRuleFilter): NodeModelState =>
-  names.reduce((next, name) => startNode(next, name, keeps) ?? next, state)
+export const startAll = (
+  state: NodeModelState,
+  names: readonly NodeName[],
+  keeps: NodeRuleFilter,
+): NodeModelState => names.reduce((next, name) => startNode(next, name, keeps) ?? next, state)

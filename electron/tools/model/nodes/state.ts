@@ -93,12 +93,20 @@ export interface NodeFaultBudget {
   unnotedCopies: boolean
 }
 
-export const withNode = (state: NodeModelState, name: NodeName, change: Partial<ModelNode>): NodeModelState => ({
+export const withNode = (
+  state: NodeModelState,
+  name: NodeName,
+  change: Partial<ModelNode>,
+): NodeModelState => ({
   ...state,
   nodes: { ...state.nodes, [name]: { ...state.nodes[name], ...change } },
 })
 
-export const withNote = (state: NodeModelState, name: NodeName, note: ModelNodeNote | undefined): NodeModelState => ({
+export const withNote = (
+  state: NodeModelState,
+  name: NodeName,
+  note: ModelNodeNote | undefined,
+): NodeModelState => ({
   ...state,
   notes: { ...state.notes, [name]: note },
 })

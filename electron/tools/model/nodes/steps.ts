@@ -5,7 +5,14 @@ import { append, elect, follow, leadersDisk, partiesOf, salesOf } from './raft'
 import { comeBack, getVote, removeMember } from './replacing'
 import type { NodeRuleFilter } from './rules'
 import { endNode, isAmongFirst, startAll, startApplication, startNode } from './starting'
-import { type Disk, type NodeFaultBudget, type NodeName, nodeNames, type NodeModelState, withNode } from './state'
+import {
+  type Disk,
+  type NodeFaultBudget,
+  type NodeModelState,
+  type NodeName,
+  nodeNames,
+  withNode,
+} from './state'
 
 /** All possible next steps. */
 export function stepsFrom(state: NodeModelState, keeps: NodeRuleFilter): ModelStep<NodeModelState>[] {
@@ -40,7 +47,11 @@ const spent = (state: NodeModelState, change: Partial<NodeFaultBudget>): NodeMod
 })
 
 /** Uses up one fault of this kind for the node; undefined if none is left. */
-function hit(state: NodeModelState, fault: 'deaths' | 'lostDisks' | 'olderCopies', name: NodeName): NodeModelState | undefined {
+function hit(
+  state: NodeModelState,
+  fault: 'deaths' | 'lostDisks' | 'olderCopies',
+  name: NodeName,
+): NodeModelState | undefined {
   const at = state.left[fault].indexOf(name)
   return at < 0 ? undefined : spent(state, { [fault]: state.left[fault].toSpliced(at, 1) })
 }
@@ -102,7 +113,10 @@ function stepsOfStart(state: NodeModelState, keeps: NodeRuleFilter, add: AddNode
   }
 }
 
-const powerCut = (state: NodeModelState): NodeModelState => ({ ...nodeNames.reduce(endNode, state), application: 'off' })
+const powerCut = (state: NodeModelState): NodeModelState => ({
+  ...nodeNames.reduce(endNode, state),
+  application: 'off',
+})
 
 function damaged(state: NodeModelState, name: NodeName, disk: Disk | undefined): NodeModelState {
   const { member = 0, term = 0 } = state.nodes[name].disk ?? {}

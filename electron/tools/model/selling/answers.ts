@@ -1,19 +1,19 @@
 import { carryOut, endLease } from './etcd'
 import type { SellingRuleFilter } from './rules'
 import {
-  type ModelBasket,
   idOf,
   key,
-  type ModelSubject,
+  type MessagePurpose,
+  type ModelBasket,
   type ModelMessage,
   type ModelOrder,
-  type MessagePurpose,
+  type ModelOutcome,
+  type ModelSubject,
+  type ModelTill,
   read,
   revisionOf,
   type SellingModelState,
   type TerminalName,
-  type ModelTill,
-  type ModelOutcome,
   withTill,
 } from './state'
 
@@ -23,7 +23,11 @@ import {
  */
 
 /** The message is executed or refused, and the response arrives. */
-export function answered(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState | undefined {
+export function answered(
+  state: SellingModelState,
+  by: TerminalName,
+  keeps: SellingRuleFilter,
+): SellingModelState | undefined {
   const message = state.tills[by].waiting
   if (!message) return undefined
   const result = carryOut(state, message.txn)
@@ -126,7 +130,12 @@ function operationAnswered(
 }
 
 /** Reports the outcome shown by the stored order, once no copy of the message can still be executed. */
-export function toldAsItIs(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
+export function toldAsItIs(
+  state: SellingModelState,
+  by: TerminalName,
+  matter: ModelSubject,
+  keeps: SellingRuleFilter,
+): SellingModelState {
   const order = read(state, 'order', key.order(matter.order))
   if (!matter.operation) {
     return order && order.status !== 'abandoned'
@@ -143,20 +152,34 @@ const isDone = (order: ModelOrder | undefined, operation: string, keeps: Selling
     ? order?.operations.includes(operation)
     : order?.status === (operation.includes('collect') ? 'sold' : 'released')
 
-const withDeviceAsked = (state: SellingModelState, order: string, lines: readonly number[]): SellingModelState => ({
+const withDeviceAsked = (
+  state: SellingModelState,
+  order: string,
+  lines: readonly number[],
+): SellingModelState => ({
   ...state,
   device: { ...state.device, [order]: 'asked' },
   charged: { ...state.charged, [order]: { keeper: key.order(order), lines } },
 })
 
-function made(state: SellingModelState, by: TerminalName, matter: ModelSubject, seats: readonly number[]): SellingModelState {
+function made(
+  state: SellingModelState,
+  by: TerminalName,
+  matter: ModelSubject,
+  seats: readonly number[],
+): SellingModelState {
   const { toldSeats } = state.tills[by]
   return withTill(told(state, by, idOf(matter), 'made'), by, {
     toldSeats: { ...toldSeats, [matter.order]: seats },
   })
 }
 
-function done(state: SellingModelState, by: TerminalName, matter: ModelSubject, refunds: boolean): SellingModelState {
+function done(
+  state: SellingModelState,
+  by: TerminalName,
+  matter: ModelSubject,
+  refunds: boolean,
+): SellingModelState {
   const after = told(state, by, idOf(matter), 'done')
   if (!refunds || state.tills[by].told[idOf(matter)] === 'done') return after
   const back = (state.handedBack[matter.order] ?? 0) + 1
@@ -164,7 +187,12 @@ function done(state: SellingModelState, by: TerminalName, matter: ModelSubject, 
 }
 
 /** Reports the outcome to the cashier, and closes the `Matter` in memory and in the journal. */
-export function told(state: SellingModelState, by: TerminalName, id: string, word: ModelOutcome): SellingModelState {
+export function told(
+  state: SellingModelState,
+  by: TerminalName,
+  id: string,
+  word: ModelOutcome,
+): SellingModelState {
   const till = state.tills[by]
   const others = (matters: readonly ModelSubject[]) => matters.filter(matter => idOf(matter) !== id)
   return withTill(state, by, {
@@ -182,7 +210,11 @@ function withoutBasketOf(state: SellingModelState, by: TerminalName): SellingMod
 }
 
 /** The request times out. Its copy may still be executed at any time. */
-export function unanswered(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState | undefined {
+export function unanswered(
+  state: SellingModelState,
+  by: TerminalName,
+  keeps: SellingRuleFilter,
+): SellingModelState | undefined {
   const till = state.tills[by]
   const message = till.waiting
   if (!message) return undefined

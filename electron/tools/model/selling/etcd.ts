@@ -1,9 +1,12 @@
-import type { ModelMessage, SellingModelState, ModelTxn } from './state'
+import type { ModelMessage, ModelTxn, SellingModelState } from './state'
 
 /* The parts of etcd that the model needs: transactions, and leases that delete their keys when they end. */
 
 /** Executes a transaction, or refuses it if a compare fails or a lease has ended. */
-export function carryOut(state: SellingModelState, txn: ModelTxn): { state: SellingModelState; succeeded: boolean } {
+export function carryOut(
+  state: SellingModelState,
+  txn: ModelTxn,
+): { state: SellingModelState; succeeded: boolean } {
   if (!holds(state, txn)) return { state, succeeded: false }
   const revision = state.revision + 1
   const keys = { ...state.keys }

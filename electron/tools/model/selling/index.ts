@@ -1,8 +1,8 @@
-import type { ProtocolModel, ProtocolScenario as ModelScenario } from '../model'
+import type { ProtocolScenario as ModelScenario, ProtocolModel } from '../model'
 import type { StateSpace } from '../search'
 import { createNaming } from './normal-form'
 import { whatIsWrong } from './properties'
-import { type SellingRuleFilter, rules } from './rules'
+import { rules, type SellingRuleFilter } from './rules'
 import { type SellingScenario, scenarios, wholeDay } from './scenarios'
 import { firstState, type SellingModelState } from './state'
 import { stepsFrom } from './steps'
@@ -20,7 +20,11 @@ function asModelScenario(scenario: SellingScenario): ModelScenario {
   return { title, needs, worldOf: (keeps, more = 0) => worldOf(scenario, keeps, more) }
 }
 
-function worldOf({ requests, faults = {}, given = {} }: SellingScenario, keeps: SellingRuleFilter, more: number): StateSpace<SellingModelState> {
+function worldOf(
+  { requests, faults = {}, given = {} }: SellingScenario,
+  keeps: SellingRuleFilter,
+  more: number,
+): StateSpace<SellingModelState> {
   const { silences = 0, resends = 0, leaseEnds = 0, crashes = 0 } = faults
   const left = {
     requests: requests.map(() => 1),

@@ -1,6 +1,13 @@
 import { createNumbering } from '../numbering'
 import { isDead } from './etcd'
-import { type ModelBasket, key, type ModelMessage, type SellingModelState, type ModelTill, terminalNames } from './state'
+import {
+  key,
+  type ModelBasket,
+  type ModelMessage,
+  type ModelTill,
+  type SellingModelState,
+  terminalNames,
+} from './state'
 
 /**
  * Merges states that differ only in unobservable ways: the values of a key's revisions (only equality matters), and

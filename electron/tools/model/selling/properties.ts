@@ -1,5 +1,13 @@
 import { cardsOf } from './requests/orders'
-import { key, liveOrders, type ModelOrder, read, type SellingModelState, terminalNames, timedBlock } from './state'
+import {
+  key,
+  liveOrders,
+  type ModelOrder,
+  read,
+  type SellingModelState,
+  terminalNames,
+  timedBlock,
+} from './state'
 
 type LiveOrders = ReturnType<typeof liveOrders>
 

@@ -1,6 +1,6 @@
 import * as w from './requests'
 import type { SellingRuleName } from './rules'
-import { key, type SellingFaultBudget, type ModelOrder, timedBlock, type ModelValue } from './state'
+import { key, type ModelOrder, type ModelValue, type SellingFaultBudget, timedBlock } from './state'
 
 /** A short episode from a day at the box office. */
 export interface SellingScenario {

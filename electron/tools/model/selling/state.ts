@@ -44,7 +44,13 @@ export interface ModelVoucher {
   is: 'voucher'
   uses: number
 }
-export type ModelValue = ModelClaim | ModelStoredBasket | ModelOrder | ModelSequences | ModelTicketType | ModelVoucher
+export type ModelValue =
+  | ModelClaim
+  | ModelStoredBasket
+  | ModelOrder
+  | ModelSequences
+  | ModelTicketType
+  | ModelVoucher
 
 /** An etcd key. `lease` is 0 if it has no lease. */
 export interface ModelKeyValue {
@@ -182,7 +188,11 @@ export function read<K extends ModelValue['is']>(
   return value?.is === kind ? (value as Extract<ModelValue, { is: K }>) : undefined
 }
 
-export function withTill(state: SellingModelState, terminal: TerminalName, change: Partial<ModelTill>): SellingModelState {
+export function withTill(
+  state: SellingModelState,
+  terminal: TerminalName,
+  change: Partial<ModelTill>,
+): SellingModelState {
   return { ...state, tills: { ...state.tills, [terminal]: { ...state.tills[terminal], ...change } } }
 }
 
@@ -212,7 +222,10 @@ const newTill: ModelTill = {
 }
 
 /** The initial state has two terminals, no sales, a ticket type priced at 1 and an unused voucher. `more` adds further keys. */
-export function firstState(left: SellingFaultBudget, more: Readonly<Record<string, ModelValue>> = {}): SellingModelState {
+export function firstState(
+  left: SellingFaultBudget,
+  more: Readonly<Record<string, ModelValue>> = {},
+): SellingModelState {
   const values: Record<string, ModelValue> = {
     [key.type]: { is: 'type', price: 1, cancelled: false },
     [key.voucher]: { is: 'voucher', uses: 0 },

@@ -7,19 +7,23 @@ import type { SellingRuleFilter } from './rules'
 import {
   idOf,
   key,
-  type SellingFaultBudget,
   type ModelSubject,
+  type ModelTill,
   read,
+  type SellingFaultBudget,
   type SellingModelState,
   type TerminalName,
-  type ModelTill,
   terminalNames,
   withTill,
 } from './state'
 import { fenceBasketTxn, fenceOrderTxn, tombstoneTxn } from './transactions'
 
 /** All possible next steps. */
-export function stepsFrom(state: SellingModelState, requests: readonly ModelRequest[], keeps: SellingRuleFilter): ModelStep<SellingModelState>[] {
+export function stepsFrom(
+  state: SellingModelState,
+  requests: readonly ModelRequest[],
+  keeps: SellingRuleFilter,
+): ModelStep<SellingModelState>[] {
   const steps: ModelStep<SellingModelState>[] = []
   const add = (says: string, after: SellingModelState | undefined, spent?: SellingFaultBudget) => {
     if (after) steps.push({ says, after: normalForm(spent ? { ...after, left: spent } : after) })
@@ -37,7 +41,12 @@ export function stepsFrom(state: SellingModelState, requests: readonly ModelRequ
 type AddSellingStep = (says: string, after: SellingModelState | undefined, spent?: SellingFaultBudget) => void
 
 /** A terminal's steps: responses and timeouts, background work, crashes and restarts. */
-function stepsOfTerminal(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter, add: AddSellingStep) {
+function stepsOfTerminal(
+  state: SellingModelState,
+  by: TerminalName,
+  keeps: SellingRuleFilter,
+  add: AddSellingStep,
+) {
   const { left } = state
   const till = state.tills[by]
   if (till.status === 'crashed') {
@@ -93,7 +102,12 @@ function stepsOfTheWorld(state: SellingModelState, add: AddSellingStep) {
 }
 
 /** Settles a `Matter` with a tombstone or a fence. With that rule disabled, it trusts a plain read. */
-function settling(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
+function settling(
+  state: SellingModelState,
+  by: TerminalName,
+  matter: ModelSubject,
+  keeps: SellingRuleFilter,
+): SellingModelState {
   const believesRead =
     !keeps(matter.operation ? 'fence' : 'tombstone') ||
     (state.tills[by].status === 'recovering' && !keeps('recoverySettles'))
@@ -107,7 +121,12 @@ function settling(state: SellingModelState, by: TerminalName, matter: ModelSubje
   })
 }
 
-const fencing = (state: SellingModelState, by: TerminalName, basket: NonNullable<ModelTill['basket']>, keeps: SellingRuleFilter): SellingModelState =>
+const fencing = (
+  state: SellingModelState,
+  by: TerminalName,
+  basket: NonNullable<ModelTill['basket']>,
+  keeps: SellingRuleFilter,
+): SellingModelState =>
   withTill(state, by, {
     waiting: {
       says: `make certain of basket ${basket.id}`,

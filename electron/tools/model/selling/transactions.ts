@@ -1,16 +1,16 @@
 import type { SellingRuleFilter } from './rules'
 import {
+  key,
   type ModelBasket,
   type ModelCompare,
   type ModelKeyValue,
-  key,
   type ModelOrder,
+  type ModelTxn,
   type Put,
   read,
   revisionOf,
   type SellingModelState,
   type TerminalName,
-  type ModelTxn,
 } from './state'
 
 /*
@@ -18,7 +18,10 @@ import {
  * compare or write.
  */
 
-const unchanged = (state: SellingModelState, name: string): ModelCompare => ({ key: name, revision: revisionOf(state, name) })
+const unchanged = (state: SellingModelState, name: string): ModelCompare => ({
+  key: name,
+  revision: revisionOf(state, name),
+})
 const absent = (name: string): ModelCompare => ({ key: name, revision: 0 })
 const when = <T>(condition: boolean, ...items: T[]): T[] => (condition ? items : [])
 
@@ -39,7 +42,12 @@ const putClaims = (slots: readonly number[], owner: string, lease: number): Put[
   slots.map(slot => ({ key: key.claim(slot), value: { is: 'claim', owner }, lease }))
 
 /** Adds slots to a basket. `lease` is the basket's own lease, unless `basketKeepsLease` is disabled. */
-export function holdTxn(keeps: SellingRuleFilter, state: SellingModelState, after: ModelBasket, added: readonly number[]): ModelTxn {
+export function holdTxn(
+  keeps: SellingRuleFilter,
+  state: SellingModelState,
+  after: ModelBasket,
+  added: readonly number[],
+): ModelTxn {
   return {
     compare: [
       basketUnchanged(keeps, after),
@@ -114,7 +122,12 @@ function saleTxn(keeps: SellingRuleFilter, state: SellingModelState, sale: Model
   }
 }
 
-export function commitTxn(keeps: SellingRuleFilter, state: SellingModelState, sale: ModelSale, basket: ModelBasket): ModelTxn {
+export function commitTxn(
+  keeps: SellingRuleFilter,
+  state: SellingModelState,
+  sale: ModelSale,
+  basket: ModelBasket,
+): ModelTxn {
   const made = saleTxn(keeps, state, keeps('saleOffLease') ? sale : { ...sale, lease: basket.lease })
   const rest = basket.lines.filter(slot => !sale.lines.includes(slot))
   return {
@@ -205,7 +218,13 @@ export const operationTxn = (
 })
 
 /** Replaces an order's seats with the basket's seats. */
-export function exchangeTxn(keeps: SellingRuleFilter, state: SellingModelState, id: string, after: ModelOrder, basket: ModelBasket): ModelTxn {
+export function exchangeTxn(
+  keeps: SellingRuleFilter,
+  state: SellingModelState,
+  id: string,
+  after: ModelOrder,
+  basket: ModelBasket,
+): ModelTxn {
   const taken = { compare: orderUnchanged(keeps, state, id), put: putOrder(id, after) }
   return {
     compare: [taken.compare, ...when(keeps('exchangeComparesBasket'), basketUnchanged(keeps, basket))],
@@ -215,7 +234,11 @@ export function exchangeTxn(keeps: SellingRuleFilter, state: SellingModelState, 
 }
 
 /** Moves a basket with its claims to a new key. */
-export function moveTxn(keeps: SellingRuleFilter, from: { id: string; entry: ModelKeyValue }, after: ModelBasket): ModelTxn {
+export function moveTxn(
+  keeps: SellingRuleFilter,
+  from: { id: string; entry: ModelKeyValue },
+  after: ModelBasket,
+): ModelTxn {
   const old = key.basket(from.id)
   return {
     compare: [
@@ -228,7 +251,13 @@ export function moveTxn(keeps: SellingRuleFilter, from: { id: string; entry: Mod
 }
 
 /** A supervisor releases one slot from another cashier's basket. */
-export function freeTxn(keeps: SellingRuleFilter, id: string, entry: ModelKeyValue, lines: readonly number[], slot: number): ModelTxn {
+export function freeTxn(
+  keeps: SellingRuleFilter,
+  id: string,
+  entry: ModelKeyValue,
+  lines: readonly number[],
+  slot: number,
+): ModelTxn {
   const name = key.basket(id)
   const price = entry.value.is === 'basket' ? entry.value.price : 0
   const rest = lines.filter(line => line !== slot)

@@ -157,7 +157,8 @@ export function oneMoreRecord(
   return sealed(business, changed(business, lastRecordKey(business), { ...next, ...changes }), sequences)
 }
 
-const lastRecordKey = ({ kvs }: StoredKeyValues) => kvs.findLast(({ key }) => key.startsWith('audit:T01:'))?.key ?? ''
+const lastRecordKey = ({ kvs }: StoredKeyValues) =>
+  kvs.findLast(({ key }) => key.startsWith('audit:T01:'))?.key ?? ''
 
 function sealed(business: StoredKeyValues, record: unknown, sequences: Record<string, unknown>): Op[] {
   const { hash: _, ...said } = record as AuditRecord

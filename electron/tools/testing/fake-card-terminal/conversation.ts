@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
-import { type FakeCardRecords, deviceId, receiptsOf, statusOf, type Transaction } from './books'
+import { deviceId, type FakeCardRecords, receiptsOf, statusOf, type Transaction } from './books'
 import { heardOn, messageOf, text, tlv } from './wire'
 
 /**

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { createBooks } from './books'
-import { type Behaviour, converse, type CardScenario } from './conversation'
+import { type Behaviour, type CardScenario, converse } from './conversation'
 
 export { deviceId } from './books'
 

@@ -1,7 +1,6 @@
-import { type PrinterCommand, createDecoder, createRealTimeDecoder } from './decode'
+import { createDecoder, createRealTimeDecoder, type PrinterCommand } from './decode'
 import { createPaper, type FakePrintout } from './paper'
 import { openPort } from './port'
-
 
 // A printer's status bytes, as defined in Epson's ESC/POS reference.
 

@@ -58,7 +58,8 @@ export async function ordinaryUser(home: string, command: string, display: Recor
       return (await ended)[0]
     }
     onTestFinished(async () => void (await stop()))
-    const running = async () => JSON.parse(await readFile(join(dataDir, 'run.json'), 'utf8')) as RunningPackage
+    const running = async () =>
+      JSON.parse(await readFile(join(dataDir, 'run.json'), 'utf8')) as RunningPackage
 
     return {
       stop,

@@ -7,7 +7,7 @@ import { basename, join, win32 } from 'node:path'
 import { inject } from 'vitest'
 import { programName } from '../../../platform/installation'
 import { bundle } from './bundle'
-import { type ProgramExit, type WineProgram, startProgram } from './program'
+import { type ProgramExit, startProgram, type WineProgram } from './program'
 
 type Environment = Record<string, string>
 

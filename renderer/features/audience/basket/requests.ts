@@ -12,8 +12,10 @@ type Lines = readonly KioskBasketLine[]
 type Type = Pick<TicketType, 'eventId' | 'type' | 'sells'>
 type RequestedSeat = Omit<Extract<PlaceSelection, { pick: 'slot' }>, 'pick'>
 
-const isOf = ({ eventId, type }: Type, line: KioskBasketLine) => line.eventId === eventId && line.ticketType === type
-const isAt = (a: RequestedSeat, b: RequestedSeat) => a.eventId === b.eventId && a.areaId === b.areaId && a.slot === b.slot
+const isOf = ({ eventId, type }: Type, line: KioskBasketLine) =>
+  line.eventId === eventId && line.ticketType === type
+const isAt = (a: RequestedSeat, b: RequestedSeat) =>
+  a.eventId === b.eventId && a.areaId === b.areaId && a.slot === b.slot
 const isAlike = (a: KioskBasketLine, b: KioskBasketLine) =>
   a.eventId === b.eventId && a.ticketType === b.ticketType && a.priceType === b.priceType
 

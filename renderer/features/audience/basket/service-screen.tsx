@@ -16,7 +16,7 @@ import { OrderCard } from '../parts/order-card'
 import { StaffCode } from '../parts/trouble-words'
 import { finish } from '../state/service'
 import { boxOffice, type KioskServiceState, tellFailure, useVisit } from '../state/visit'
-import { outOfOrder, type KioskError } from '../troubles'
+import { type KioskError, outOfOrder } from '../troubles'
 import { momentOf, money, text } from '../words'
 
 /** Shows the progress and outcome of payment and printing. */
@@ -40,7 +40,10 @@ export function ServiceScreen({ service }: { service: KioskServiceState }) {
   )
 }
 
-function endingOf(is: KioskServiceState['is'], order?: CustomerOrder): { icon: LucideIcon; words: KioskError } {
+function endingOf(
+  is: KioskServiceState['is'],
+  order?: CustomerOrder,
+): { icon: LucideIcon; words: KioskError } {
   const tickets = order?.lines.length ?? 0
   if (is === 'slip' && order?.reservedUntil)
     return { icon: ReceiptText, words: text.service.slip(tickets, momentOf(order.reservedUntil)) }

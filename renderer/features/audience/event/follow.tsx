@@ -11,7 +11,9 @@ const usualLimits = [5, 10, 20, 50, 100]
 export function Follow({ eventId }: { eventId: string }) {
   const isSignedIn = useVisit(state => state.customer !== undefined)
   const isFavourite = useLists(state => state.favourites.includes(eventId))
-  const subscription = useLists(state => state.subscriptions.find(subscription => subscription.eventId === eventId))
+  const subscription = useLists(state =>
+    state.subscriptions.find(subscription => subscription.eventId === eventId),
+  )
   const change = (send: () => Promise<unknown>) => () =>
     isSignedIn ? changeLists(send()) : go({ is: 'sign-in', eventId })
   return (
@@ -43,7 +45,9 @@ export function Follow({ eventId }: { eventId: string }) {
  */
 export function LimitPicker({ eventId, limit }: { eventId: string; limit?: number | undefined }) {
   const left = useEvents(state => state.events?.get(eventId)?.left ?? 0)
-  const waits = useLists(state => state.subscriptions.find(subscription => subscription.eventId === eventId)?.waitsForPlaces)
+  const waits = useLists(
+    state => state.subscriptions.find(subscription => subscription.eventId === eventId)?.waitsForPlaces,
+  )
   const ahead = usualLimits.filter(usualLimit => usualLimit < left)
   const limits = [...new Set([...ahead, ...(limit === undefined ? [] : [limit])])].sort((a, b) => a - b)
   if (waits || limits.length === 0)

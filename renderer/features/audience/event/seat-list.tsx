@@ -28,7 +28,8 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
   const row = plan.rows[chosen] ?? plan.rows[0]
   useBoard(board, () => row && standingOf(board, row.first, row.count))
   if (!row) return null
-  const freeIn = (planRow: SeatPlanRow) => seatsOf(planRow).filter(index => board.looks[index] === look.free).length
+  const freeIn = (planRow: SeatPlanRow) =>
+    seatsOf(planRow).filter(index => board.looks[index] === look.free).length
   const seats = seatsOf(row).filter(index => index === touched || isOpen(sale, index))
   return (
     <>
@@ -47,7 +48,12 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
           value={String(chosen)}
           options={plan.rows.flatMap((candidate, n) =>
             candidate.area === row.area
-              ? [[String(n), `${text.seats.row} ${candidate.label} · ${text.free(freeIn(candidate))}`] as const]
+              ? [
+                  [
+                    String(n),
+                    `${text.seats.row} ${candidate.label} · ${text.free(freeIn(candidate))}`,
+                  ] as const,
+                ]
               : [],
           )}
           onValue={value => setChosen(Number(value))}

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { Inventory, InventoryChange } from '#shared/events/contract'
-import { type TicketOffer, offerForZone, offersOf, placesOf } from '../../../sale/rules/offers'
+import { offerForZone, offersOf, placesOf, type TicketOffer } from '../../../sale/rules/offers'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { type Board, createBoard } from '../../../seat-map/occupancy/board'
 import { useBoard } from '../../../seat-map/occupancy/use-board'

@@ -11,7 +11,13 @@ const joined = (parts: (string | false | undefined)[], by: string) =>
   [...new Set(parts)].filter(Boolean).join(by)
 
 /** One performance in an order, with its time, location, status and tickets. */
-export function Performance({ order, performance }: { order: CustomerOrder; performance: CustomerPerformance }) {
+export function Performance({
+  order,
+  performance,
+}: {
+  order: CustomerOrder
+  performance: CustomerPerformance
+}) {
   const { eventId, name, start, doors, place, state, movedFrom, reason, mayGiveUp } = performance
   const lines = order.lines.filter(line => line.eventId === eventId)
   const gone = order.goneLines.filter(line => line.eventId === eventId)

@@ -8,7 +8,7 @@ import { useEvents } from '../state/open-window'
 import { boxOffice, useVisit, useWelcome } from '../state/visit'
 import { dayOf, named, text } from '../words'
 import { EventCards } from './event-card'
-import { byDay, type Filter, type ProgrammeItem, listedAt, noFilter, passes } from './listing'
+import { byDay, type Filter, listedAt, noFilter, type ProgrammeItem, passes } from './listing'
 
 const atOnce = 48
 

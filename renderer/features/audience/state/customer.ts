@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { CustomerWaitingListEntry, CustomerMessage } from '#shared/audience/contract'
+import type { CustomerMessage, CustomerWaitingListEntry } from '#shared/audience/contract'
 import { connected } from '../../../stores/follow-feed'
 import { Disconnected } from '../../../transport/failures'
 import { useRefresh } from './refresh'

@@ -9,8 +9,7 @@ import { isChoosing } from './basket'
 import { followCustomer } from './customer'
 import { recall, remember } from './on-phone'
 import { keepRefreshing } from './refresh'
-import { useWindow } from './visit'
-import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit } from './visit'
+import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit, useWindow } from './visit'
 
 /** The programme's events by id. Undefined until loaded. */
 export const useEvents = create<{ events?: ReadonlyMap<string, KioskEvent> }>(() => ({}))

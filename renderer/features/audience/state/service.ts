@@ -4,15 +4,15 @@ import { connected } from '../../../stores/follow-feed'
 import { Disconnected, isCertain } from '../../../transport/failures'
 import { notPaid } from '../troubles'
 import { text } from '../words'
-import { pathOf, type KioskView } from './address'
+import { type KioskView, pathOf } from './address'
 import { chosen } from './basket'
 import { keepCode } from './kept-codes'
 import {
   boxOffice,
   go,
   isInFoyer,
-  leave,
   type KioskServiceState,
+  leave,
   tell,
   tellFailure,
   useVisit,

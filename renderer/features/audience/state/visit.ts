@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { KioskWelcome, CustomerBasket, CustomerOrder, KioskVisit } from '#shared/audience/contract'
+import type { CustomerBasket, CustomerOrder, KioskVisit, KioskWelcome } from '#shared/audience/contract'
 import { knownLanguage, type Language } from '#shared/base/language'
 import { languageFor } from '#shared/base/venue-languages'
 import type { TerminalClient } from '#shared/contract/index'
@@ -9,7 +9,7 @@ import { setOwnNames } from '../../../ui/text/own-names'
 import { type Filter, noFilter } from '../programme/listing'
 import { type KioskError, troubleOf } from '../troubles'
 import { loadWords } from '../words'
-import { pathOf, type KioskView } from './address'
+import { type KioskView, pathOf } from './address'
 import { recall, remember } from './on-phone'
 
 /** The till's procedures that are available to this page. */

@@ -14,7 +14,7 @@ import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
 import { isStillTold } from '../still-told'
 import { Decided } from './decided'
-import { conflictEntry, type RecoveryConflictEntry, orderEntry } from './entries'
+import { conflictEntry, orderEntry, type RecoveryConflictEntry } from './entries'
 import { EntryItem, OrderLink } from './entry-item'
 
 /** A record can only be resolved once, so a retry does not need to reuse the operation id. */
@@ -41,8 +41,15 @@ export function ToDecide({
       })
   })
   /** Keep the advice for written-off items visible, since most of it is followed afterwards. */
-  const [givenUp, setGivenUp] = useState<(RecoveryConflictEntry & { id: string; order?: LostOrder | undefined })[]>([])
-  const item = (id: string, entry: RecoveryConflictEntry, giveUp: () => Promise<unknown>, order?: LostOrder) => (
+  const [givenUp, setGivenUp] = useState<
+    (RecoveryConflictEntry & { id: string; order?: LostOrder | undefined })[]
+  >([])
+  const item = (
+    id: string,
+    entry: RecoveryConflictEntry,
+    giveUp: () => Promise<unknown>,
+    order?: LostOrder,
+  ) => (
     <EntryItem
       key={id}
       {...{ entry, order }}

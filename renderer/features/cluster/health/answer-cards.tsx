@@ -13,7 +13,14 @@ import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
 import { healthText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { type HealthAnswer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
+import {
+  canSell,
+  type HealthAnswer,
+  howLongConfirmed,
+  howLongSpace,
+  lastBackup,
+  whatMayFail,
+} from './answers'
 import { inComputers } from './venue-answers'
 
 const grounds: Record<HealthAnswer['tone'], string> = {

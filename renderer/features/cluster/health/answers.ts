@@ -113,7 +113,12 @@ export function howLongSpace(
 ): HealthAnswer {
   const { question, ...text } = healthText.space
   const { usedBytes, fileBytes = 0, quotaBytes, growthPerDayBytes } = space
-  const unknown = (evidence: string): HealthAnswer => ({ question, value: text.unknown, evidence, tone: 'neutral' })
+  const unknown = (evidence: string): HealthAnswer => ({
+    question,
+    value: text.unknown,
+    evidence,
+    tone: 'neutral',
+  })
   if (phase === 'disk-full')
     return { question, value: text.none, evidence: `${healthText.ownDisk[phase].says}.`, tone: 'danger' }
   if (usedBytes === undefined)

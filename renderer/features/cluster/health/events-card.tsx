@@ -1,15 +1,13 @@
-import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
+import { Bell, CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
 import type { ClusterEvent } from '#shared/cluster/contract'
 import { useTimeZone } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { clockTime, dayKey, dayName } from '../../../ui/dates'
 import { healthText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { Bell } from 'lucide-react'
-import { Button } from '../../../ui/button'
-
 
 const looks = {
   ok: { Icon: CircleCheck, ink: 'text-ok' },

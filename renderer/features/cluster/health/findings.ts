@@ -1,17 +1,20 @@
-import type { ClusterTask, ClusterFinding } from '#shared/cluster/contract'
+import type { ClusterFinding, ClusterTask } from '#shared/cluster/contract'
 import { findingSentence, findingText } from '../../../ui/text/later'
 
 /** The maintenance task that fixes a finding. A safe task takes effect immediately and does not disrupt selling. */
-export const remedies: Partial<Record<ClusterFinding['is'], { helps: ClusterTask['task']; isSafe?: true }>> = {
-  full: { helps: 'make-room', isSafe: true },
-  silent: { helps: 'start', isSafe: true },
-  corrupt: { helps: 'replace' },
-  'little-space': { helps: 'make-room' },
-  'much-unused': { helps: 'make-room' },
-}
+export const remedies: Partial<Record<ClusterFinding['is'], { helps: ClusterTask['task']; isSafe?: true }>> =
+  {
+    full: { helps: 'make-room', isSafe: true },
+    silent: { helps: 'start', isSafe: true },
+    corrupt: { helps: 'replace' },
+    'little-space': { helps: 'make-room' },
+    'much-unused': { helps: 'make-room' },
+  }
 
 /** The findings, the most urgent first, each with the nodes it concerns. */
-export function foundAt(nodes: readonly { name: string; findings?: readonly ClusterFinding[] | undefined }[]) {
+export function foundAt(
+  nodes: readonly { name: string; findings?: readonly ClusterFinding[] | undefined }[],
+) {
   const kinds = Object.keys(findingText) as ClusterFinding['is'][]
   return kinds.flatMap(is => {
     const of = ({ findings = [] }: (typeof nodes)[number]) => findings.find(finding => finding.is === is)

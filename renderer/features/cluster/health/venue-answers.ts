@@ -8,7 +8,11 @@ import type { HealthAnswer } from './answers'
 type HealthAnswers = Record<'sells' | 'mayFail' | 'backup', HealthAnswer>
 
 /** Adjusts the node-based answers using the venue's topology. */
-export function inComputers(answers: HealthAnswers, topology: Topology | undefined, timeZone: string): HealthAnswers {
+export function inComputers(
+  answers: HealthAnswers,
+  topology: Topology | undefined,
+  timeZone: string,
+): HealthAnswers {
   if (!topology || topology.way === 'others') return answers
   const { sells, mayFail, backup } = answers
   const { stop } = topology

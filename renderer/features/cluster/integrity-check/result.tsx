@@ -6,12 +6,12 @@ import {
 import { useTimeZone } from '../../../stores/terminal'
 import { useUndecided } from '../../../stores/use-undecided'
 import { Card } from '../../../ui/card'
+import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
 import { clockTime, shortDay } from '../../../ui/dates'
 import { LeftOpenList } from '../../../ui/left-open-list'
 import { integrityCheckText as text } from '../../../ui/text/later'
 import { Progress } from './progress'
-import { Tag } from '../../../ui/chip'
 import { TopicRow } from './topic-row'
 import { verdictOf } from './verdict'
 

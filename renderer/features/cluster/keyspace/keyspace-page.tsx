@@ -6,7 +6,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { adminText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { type KeyspaceQueryResult, askFor, type QueryDraft, queryOf, useQueryDraft } from './query'
+import { askFor, type KeyspaceQueryResult, type QueryDraft, queryOf, useQueryDraft } from './query'
 import { QueryForm } from './query-form'
 import { Results } from './results'
 

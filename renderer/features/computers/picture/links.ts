@@ -37,7 +37,10 @@ export const archesOver = (row: readonly VenueComputer[]): TopologyLink[] =>
   )
 
 /** A line from each online till to each computer that stores data. */
-export const wiresBetween = (holders: readonly VenueComputer[], tills: readonly VenueComputer[]): TopologyLink[] =>
+export const wiresBetween = (
+  holders: readonly VenueComputer[],
+  tills: readonly VenueComputer[],
+): TopologyLink[] =>
   tills
     .filter(({ isOn }) => isOn)
     .flatMap(till =>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ConsentSource, type Profile, type ConsentPurpose, purposes } from '#shared/customers/profile'
+import { type ConsentPurpose, type ConsentSource, type Profile, purposes } from '#shared/customers/profile'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'

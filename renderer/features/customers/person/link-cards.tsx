@@ -91,7 +91,9 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
   )
   const { state, run, isSearching, setSearching } = useLinking(reload)
   const known = [person, ...doubles]
-  const offered = likely.answer?.customers.filter(one => !known.some(other => other.username === one.username))
+  const offered = likely.answer?.customers.filter(
+    one => !known.some(other => other.username === one.username),
+  )
   const [chosen, setChosen] = useState<BuyerName>()
   const merge = (double: BuyerName, isConfirmed = false) =>
     void run(() => {

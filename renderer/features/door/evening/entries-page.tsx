@@ -1,7 +1,7 @@
 import { DoorOpen } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import type { DoorException, DoorEntries } from '#shared/door/contract'
+import type { DoorEntries, DoorException } from '#shared/door/contract'
 import { noOrder } from '#shared/door/entry'
 import type { EventSummary } from '#shared/events/contract'
 import { followStates } from '../../../stores/follow-states'

@@ -7,15 +7,14 @@ import type { ScannerBurst } from '../../../ui/scanner/bursts'
 import { readingsOf } from '../../../ui/scanner/strokes'
 import { useScans } from '../../../ui/scanner/use-scans'
 import { usePageKeys } from '../../../ui/use-page-keys'
-import { dotted, momentWords, performanceWords, tallyWords, text } from '../words'
-import { seatWords } from '../words'
-import { type LastPassage } from './use-door'
+import { dotted, momentWords, performanceWords, seatWords, tallyWords, text } from '../words'
 import { longestCode, longestName, PartySearch } from './party-search'
 import { companionsOf, isOfNumber, readySound } from './signal'
-import { useAnswers, type Who } from './use-door'
+import { type LastPassage, useAnswers, type Who } from './use-door'
 import { Light, VerdictPanel } from './verdict-panel'
 
-export const isLongerThanName = (_field: unknown, { codes }: ScannerBurst) => (codes[0]?.length ?? 0) > longestName
+export const isLongerThanName = (_field: unknown, { codes }: ScannerBurst) =>
+  (codes[0]?.length ?? 0) > longestName
 
 interface ScanningProps {
   state: DoorState

@@ -35,7 +35,8 @@ export const companionsOf = ({ result, companions = [] }: DoorVerdict): number =
   result === 'admitted' || result === 'already-in' ? companions.length : 0
 
 /** The verdict in a party that needs the usher's attention. */
-export const leading = (verdicts: readonly DoorVerdict[]) => verdicts.find(one => !isThrough(one)) ?? verdicts[0]
+export const leading = (verdicts: readonly DoorVerdict[]) =>
+  verdicts.find(one => !isThrough(one)) ?? verdicts[0]
 
 const tunes: Record<Signal, { hertz: number[]; seconds: number; type: OscillatorType }> = {
   go: { hertz: [880, 1_320], seconds: 0.07, type: 'sine' },

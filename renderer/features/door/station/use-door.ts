@@ -69,7 +69,10 @@ export function useAnswers(eventId: string | undefined) {
     return () => clearTimeout(timer)
   }, [answer])
 
-  async function send({ scanId, way, who }: DoorRequest, despite?: DoorResult): Promise<DoorVerdict | undefined> {
+  async function send(
+    { scanId, way, who }: DoorRequest,
+    despite?: DoorResult,
+  ): Promise<DoorVerdict | undefined> {
     const turn = ++asked.current
     setAnswer(undefined)
     const request = { scanId, way, despite }

@@ -4,7 +4,7 @@ import { controlLook } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { formatMoney } from '../../../ui/text'
 import { drawerPaperText, drawerText } from '../../../ui/text/later'
-import { cashMinorOf, figureOf, type CashCountLine, type CashCountInputs } from '../rules/typed-count'
+import { type CashCountInputs, type CashCountLine, cashMinorOf, figureOf } from '../rules/typed-count'
 
 const text = drawerText.counting
 

@@ -8,7 +8,11 @@ import { statusOf } from './trays'
 type DrawerUser = Pick<SessionUser, 'username' | 'role'>
 
 /** The movement types that a user may record for a drawer. */
-export function movementKinds({ number, shift }: Drawer, { here }: DrawersState, { role }: DrawerUser): MadeKind[] {
+export function movementKinds(
+  { number, shift }: Drawer,
+  { here }: DrawersState,
+  { role }: DrawerUser,
+): MadeKind[] {
   if (number !== safe && !shift) return []
   const kinds = madeKind.options.filter(kind => {
     const { from, to, needs } = movementWays[kind]

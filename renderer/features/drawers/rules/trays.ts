@@ -40,7 +40,9 @@ export function sellingShift(venue: DrawerContext): Shift | undefined {
 
 /** Today's paused shifts. */
 export const pausedShifts = (venue: DrawerContext): Shift[] =>
-  venue.drawers.flatMap(drawer => (drawer.shift && statusOf(drawer, venue) === 'paused' ? [drawer.shift] : []))
+  venue.drawers.flatMap(drawer =>
+    drawer.shift && statusOf(drawer, venue) === 'paused' ? [drawer.shift] : [],
+  )
 
 /** The lowest unused tray number. */
 export function newNumber({ drawers }: DrawerContext): number {

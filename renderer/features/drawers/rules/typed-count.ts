@@ -38,12 +38,18 @@ export function linesOf(
     ...cash,
     ...(hasVouchers ? [{ is: 'vouchers', name: 'vouchers', currency: own } as const] : []),
     ...cardMachines.map(
-      (terminalId): CashCountLine => ({ is: 'machine', name: `machine ${terminalId}`, currency: own, terminalId }),
+      (terminalId): CashCountLine => ({
+        is: 'machine',
+        name: `machine ${terminalId}`,
+        currency: own,
+        terminalId,
+      }),
     ),
   ]
 }
 
-const kindOf = (line: CashCountLine) => (line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined)
+const kindOf = (line: CashCountLine) =>
+  line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined
 
 /** Whether a note is rarely seen at a counter. The count starts on the line below these notes. */
 export const isRare = (line: CashCountLine): boolean => kindOf(line) === 'rare-note'

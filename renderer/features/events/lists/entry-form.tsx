@@ -4,10 +4,10 @@ import {
   isSameName,
   keyOfEntry,
   type ListChange,
-  type VenueListName,
   listEntry,
   listedNames,
   postalAddress,
+  type VenueListName,
 } from '#shared/events/venue-lists'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'

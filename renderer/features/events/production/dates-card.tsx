@@ -12,7 +12,7 @@ import { TypedDay } from '../../../ui/typed-day'
 import { readTyped } from '../../../ui/typed-moment'
 import type { EventProblems } from '../problems'
 import { DateGrid, type GridDate, withKeys } from './date-grid'
-import { isDay, type EventSeries } from './series'
+import { type EventSeries, isDay } from './series'
 import { WeekPicker } from './week-picker'
 import { writePattern } from './write-pattern'
 

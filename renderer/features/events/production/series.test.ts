@@ -155,10 +155,13 @@ it('warns about an exception that falls outside the run', () => {
 it.each([
   ['6:45pm', '1am'],
   ['2027-02-06T18:45', '2027-02-07T01:00'],
-])('applies the closing time %s and end time %s, entered before the dates, to each date', (salesUntil, end) => {
-  const drafts = draftsOn(['2027-02-06T19:00', '2027-02-13T19:00'], hamlet({ salesUntil, end }))
-  expect(drafts.map(({ details }) => [details.salesUntil, details.end])).toEqual([
-    ['2027-02-06T18:45', '2027-02-07T01:00'],
-    ['2027-02-13T18:45', '2027-02-14T01:00'],
-  ])
-})
+])(
+  'applies the closing time %s and end time %s, entered before the dates, to each date',
+  (salesUntil, end) => {
+    const drafts = draftsOn(['2027-02-06T19:00', '2027-02-13T19:00'], hamlet({ salesUntil, end }))
+    expect(drafts.map(({ details }) => [details.salesUntil, details.end])).toEqual([
+      ['2027-02-06T18:45', '2027-02-07T01:00'],
+      ['2027-02-13T18:45', '2027-02-14T01:00'],
+    ])
+  },
+)

@@ -1,4 +1,4 @@
-import type { DateRule, DatePattern } from '#shared/events/date-pattern'
+import type { DatePattern, DateRule } from '#shared/events/date-pattern'
 import { weekday } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
 

@@ -11,11 +11,11 @@ import {
 } from '#shared/halls/edits/marks'
 import { curved, type RowShape, shapeOf, withRowStep, withSeatStep } from '#shared/halls/edits/row-shapes'
 import {
-  type PlanEditResult,
   everything,
   nothing,
-  pictureId,
+  type PlanEditResult,
   type PlanSelection,
+  pictureId,
   wholeRows,
   wholeSections,
 } from '#shared/halls/edits/selection'

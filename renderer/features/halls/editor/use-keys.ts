@@ -4,7 +4,7 @@ import { middleOf, origin, type Point, plus, usualStep } from '#shared/halls/edi
 import { between, selectionOf, toggled } from '#shared/halls/edits/selection'
 import { walked } from '../../../seat-map/roving'
 import { latinKey } from '../../../ui/latin-key'
-import { type EditorCommand, carryOut, commands, painting } from './commands'
+import { carryOut, commands, type EditorCommand, painting } from './commands'
 import { place, takeTool } from './tools/placing'
 import { type EditorTool, toolKeys } from './tools/tools'
 import type { Editor } from './use-editor'

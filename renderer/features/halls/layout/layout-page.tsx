@@ -35,7 +35,9 @@ function Layout(found: FoundLayout) {
   const id = { hallId, layoutId: layout.layoutId }
   const [newest] = layout.versions
   const { editing, state, other } = useEditing(hall, layout.layoutId, newest?.textId)
-  const [chosen, choose] = useState<LayoutPageView | undefined>(() => useWaitingPlan.getState().file && 'import')
+  const [chosen, choose] = useState<LayoutPageView | undefined>(
+    () => useWaitingPlan.getState().file && 'import',
+  )
   const takenAt = useRef(Number.NEGATIVE_INFINITY)
   // The result of publishing is shown until the plan changes.
   const [tried, setTried] = useState<HallPlan>()

@@ -23,7 +23,14 @@ import { useNow } from '../../../ui/use-now'
 import { DrawerQuestion } from '../../selling/drawer/drawer-question'
 import { partsKept } from '../../selling/tender/tender-store'
 import type { TicketSelection } from '../order/use-choice'
-import { type OrderAction, type ActName, actsOf, type FormName, otherWayKey, type WhyNot } from '../rules/acts'
+import {
+  type ActName,
+  actsOf,
+  type FormName,
+  type OrderAction,
+  otherWayKey,
+  type WhyNot,
+} from '../rules/acts'
 import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
 import { dueInCashMinor, dueInWords, giveGiftCard, leavesAtOnce, payBack } from './called-off-acts'

@@ -84,7 +84,9 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   // The gift card from an interrupted rebooking was never handed over.
   const handedOver = order.rebooked?.some(rebooking => rebooking.lostIn === lostIn)
     ? undefined
-    : order.refunds.find(refund => refund.operationId === lostIn && refund.method === 'gift' && refund.status === 'paid')
+    : order.refunds.find(
+        refund => refund.operationId === lostIn && refund.method === 'gift' && refund.status === 'paid',
+      )
   const rebooking = useAction(async () => {
     if (!chosen) return
     const made = await terminal.cancelling.rebook({ ...loss, toEventId: chosen.value, code: drawGiftCode() })

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { z } from 'zod'
 import { amountMinor } from '#shared/base/money'
 import { goodsRows } from '#shared/codes/goods'
-import { type MerchandiseItem, article } from '#shared/codes/goods-contract'
+import { article, type MerchandiseItem } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { goodsMinor, keptLines } from '#shared/orders/order-rules'
@@ -124,7 +124,11 @@ function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing
 }
 
 /** The venue's merchandise. The shortcut adds the item if there is only one, or otherwise focuses the item buttons. */
-function Articles(props: { currency: string; added: readonly MerchandiseItem[]; onAdded(added: MerchandiseItem[]): void }) {
+function Articles(props: {
+  currency: string
+  added: readonly MerchandiseItem[]
+  onAdded(added: MerchandiseItem[]): void
+}) {
   const { currency, added, onAdded } = props
   const onSale = useTerminal(state => state.welcome?.goods)
   const articles = onSale?.isRaised ? onSale.articles.filter(article => article.currency === currency) : []

@@ -64,7 +64,9 @@ export function Form(props: {
       if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey || isText(focused)) return
       // Moving the focus during keydown sends the character to the newly focused field.
       if (/^[\d.,]$/.test(event.key)) {
-        const field = digitFields.map(digitField => form.current?.querySelector<HTMLInputElement>(digitField)).find(Boolean)
+        const field = digitFields
+          .map(digitField => form.current?.querySelector<HTMLInputElement>(digitField))
+          .find(Boolean)
         field?.focus()
         // The first digit replaces a suggested amount.
         if (field?.type !== 'password') field?.select()

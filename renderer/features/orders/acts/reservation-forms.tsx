@@ -111,10 +111,13 @@ export function PriceForm(props: ActFormProps) {
   const { view, chosen } = props
   if (chosen.some(line => line.season)) return <SeasonPriceForm {...props} />
   const pricesOf = ({ eventId, ticketType }: TicketLine) =>
-    view.priceLists?.find(priceList => priceList.eventId === eventId && priceList.ticketType === ticketType)?.prices ?? []
+    view.priceLists?.find(priceList => priceList.eventId === eventId && priceList.ticketType === ticketType)
+      ?.prices ?? []
   const offered = (chosen[0] ? pricesOf(chosen[0]) : []).flatMap(price => {
     const lines = chosen.flatMap(line =>
-      pricesOf(line).flatMap(candidate => (candidate.priceType === price.priceType ? atPrice(line, candidate) : [])),
+      pricesOf(line).flatMap(candidate =>
+        candidate.priceType === price.priceType ? atPrice(line, candidate) : [],
+      ),
     )
     return lines.length === chosen.length ? { ...price, lines: withPartyShares(lines) } : []
   })

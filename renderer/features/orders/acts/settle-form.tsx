@@ -25,7 +25,9 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   // Unless the order is `paying`, the card payment bought nothing, so any charge must be refunded.
   const isAsked = order.status !== 'paying'
   const card = openCard(order)
-  const cashMinor = amountOf(order.payments.filter(payment => payment.method === 'cash' && payment.status === 'pending'))
+  const cashMinor = amountOf(
+    order.payments.filter(payment => payment.method === 'cash' && payment.status === 'pending'),
+  )
   const possible = outcomes.filter(one => !isAsked || one !== 'charged')
   const texts = {
     ...ordersText.outcomes,

@@ -10,7 +10,10 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../../selling/keys/keys'
 import { Choices } from './form'
 
-type RefundMethodChoice = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer' | 'donation' | 'agency'>
+type RefundMethodChoice = Extract<
+  PaymentMethod,
+  'cash' | 'card' | 'gift' | 'transfer' | 'donation' | 'agency'
+>
 const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'transfer']
 
 /**

@@ -104,5 +104,9 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
 
 const receiptName = ({ status, invoice, payments }: Order) =>
   text.receipt[
-    status !== 'reserved' || invoice ? 'paid' : payments.some(payment => payment.receipt) ? 'deposit' : 'reserved'
+    status !== 'reserved' || invoice
+      ? 'paid'
+      : payments.some(payment => payment.receipt)
+        ? 'deposit'
+        : 'reserved'
   ]

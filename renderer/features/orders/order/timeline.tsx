@@ -64,7 +64,10 @@ export function Timeline({ view }: { view: OrderView }) {
   )
 }
 
-function titleOf({ id, what, refunds, paidBack = [] }: TimelineItem, { rebooked }: OrderView['order']): string {
+function titleOf(
+  { id, what, refunds, paidBack = [] }: TimelineItem,
+  { rebooked }: OrderView['order'],
+): string {
   if (rebooked?.some(rebooking => rebooking.operationId === id)) return ordersText.acts['other-date']
   const isDue = what === 'refund' && refunds.some(({ status, dueSince }) => status === 'due' || dueSince)
   if (isDue) return ordersText.returnedAndDue

@@ -10,7 +10,8 @@ const timesAtMost = 4
 /** Warns the cashier, before any refund, that these customers have already been admitted. */
 export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'order'>) {
   const timeZone = useTimeZone()
-  const scannedBefore = order.elsewhere?.tickets.filter(ticket => ticket.wasScanned && !ticket.isCancelled).length ?? 0
+  const scannedBefore =
+    order.elsewhere?.tickets.filter(ticket => ticket.wasScanned && !ticket.isCancelled).length ?? 0
   if (used.length === 0) return null
   const when = ({ at }: { at: string }) => `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
   const times = [...new Set(used.map(when))]

@@ -38,7 +38,9 @@ describe('the actions for an order', () => {
     const order = anOrder()
     const firstPayments = order.payments.map(payment => ({ ...payment, method: 'before' as const }))
     expect(names(order)).toContain('void')
-    expect(actsOf({ order, limits, firstPayments, nowMs: soldAt }).map(action => action.name)).not.toContain('void')
+    expect(actsOf({ order, limits, firstPayments, nowMs: soldAt }).map(action => action.name)).not.toContain(
+      'void',
+    )
   })
 
   it('allow voiding a manual ticket with a cancellation refund due, but no other such order', () => {

@@ -9,6 +9,7 @@ export function lossToRebook<
   losses: readonly Loss[] = [],
 ): Loss | undefined {
   const open = losses.filter(({ mayRebook }) => mayRebook)
-  const isDue = ({ lostIn }: Loss) => refunds.some(refund => refund.operationId === lostIn && refund.status === 'due')
+  const isDue = ({ lostIn }: Loss) =>
+    refunds.some(refund => refund.operationId === lostIn && refund.status === 'due')
   return open.find(isDue) ?? open[0]
 }

@@ -4,7 +4,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { NumberField } from '../../../ui/number-field'
 import { Select } from '../../../ui/select'
 import { systemPrinterText as text } from '../../../ui/text/later'
-import type { PrinterFieldsProps, PrinterDraft } from './draft'
+import type { PrinterDraft, PrinterFieldsProps } from './draft'
 import { paperFrom, receiptPaperOptions, ticketPaperOptions } from './papers'
 import { PrinterSelect, Problem, useListedPrinters } from './printer-select'
 

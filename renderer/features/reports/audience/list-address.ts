@@ -1,5 +1,5 @@
 import { type CustomerFilter, customerFilter } from '#shared/reports/audience'
-import { type ReportSelection, addressOf } from '../rules/asked'
+import { addressOf, type ReportSelection } from '../rules/asked'
 
 /** The URL of a list. Other reports ignore its conditions, so they are dropped when the view changes. */
 export function listAddress(path: string, asked: ReportSelection, who: CustomerFilter): string {

@@ -30,7 +30,11 @@ export function useBooks(names: [ReportName, ...ReportName[]]) {
 export type AccountingData = ReturnType<typeof useBooks>
 
 /** The header and filter for the accounting pages. */
-export function BooksFrame(props: { books: AccountingData; tools: ReactNode; children(page: ReportPage): ReactNode }) {
+export function BooksFrame(props: {
+  books: AccountingData
+  tools: ReactNode
+  children(page: ReportPage): ReactNode
+}) {
   const { name, page, period, today, onPeriod, state, again, isOld, isWaiting } = props.books
   const { question, about } = booksText.reports[name]
   return (

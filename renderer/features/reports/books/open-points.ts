@@ -3,9 +3,9 @@ import { takenIn } from '#shared/drawers/loose-cash'
 import type { Movement } from '#shared/drawers/movement'
 import {
   changedSettlements,
-  type SettlementLine,
   lineOf,
   type Settlement,
+  type SettlementLine,
   settlementsByEvent,
   sumOf,
 } from '#shared/drawers/settlement'
@@ -14,7 +14,7 @@ import type { ReportName } from '#shared/reports/reports'
 import { named } from '../../../ui/text'
 import { pathOf } from '../pages'
 import { addressOf } from '../rules/asked'
-import { type Days, type BusinessDaySettings, venueMoment } from '../rules/days'
+import { type BusinessDaySettings, type Days, venueMoment } from '../rules/days'
 import { dayText, moneyText } from '../rules/value-text'
 
 export const checkedReports = ['cash-without-shift', 'statement-dates', 'owed'] satisfies ReportName[]
@@ -57,7 +57,11 @@ export function openPointsOf(open: OpenDays): OpenPoint[] {
   const cash = open.pages.map(page => uncounted(page, open)).filter(({ links }) => links.length > 0)
   const points: OpenPoint[] = [
     { kind: 'unclosed', links: toDays(open.unclosed) },
-    { kind: 'uncounted', links: cash.flatMap(point => point.links), sum: cash.map(point => point.sum).join(', ') },
+    {
+      kind: 'uncounted',
+      links: cash.flatMap(point => point.links),
+      sum: cash.map(point => point.sum).join(', '),
+    },
     { kind: 'unapproved', links: toDays(open.unapproved) },
     { kind: 'unsettled', links: open.pages.flatMap(page => unsettled(page, open)) },
     { kind: 'due', links: open.pages.flatMap(due) },
@@ -69,7 +73,9 @@ function uncounted(page: OpenDayPage, { movements }: OpenDays) {
   const { currency } = page
   const links = rowsIn(page, 'cash-without-shift').flatMap(([on, taken]) => {
     const day = String(on)
-    const counted = takenIn(movements.filter(movement => movement.day === day && movement.currency === currency))
+    const counted = takenIn(
+      movements.filter(movement => movement.day === day && movement.currency === currency),
+    )
     const minor = Number(taken) - amountOf(counted)
     return minor === 0
       ? []

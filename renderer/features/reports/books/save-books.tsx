@@ -2,7 +2,7 @@ import { Download } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { languageFor } from '#shared/base/venue-languages'
 import type { ChartOfAccounts } from '#shared/reports/accounts'
-import { bookFiles, type AccountingFileLayout, layouts, reportOf } from '#shared/reports/book-files'
+import { type AccountingFileLayout, bookFiles, layouts, reportOf } from '#shared/reports/book-files'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -46,7 +46,11 @@ export function SaveBooks(props: SaveProps) {
   )
 }
 
-function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps & { layout: AccountingFileLayout }) {
+function SaveFile({
+  books: { page, filter, isOld },
+  chart,
+  layout,
+}: SaveProps & { layout: AccountingFileLayout }) {
   const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
   const [fileCount, setFileCount] = useState(0)
   const isOff = page !== undefined && !isOld && rowsOf(page, 'journal').length === 0

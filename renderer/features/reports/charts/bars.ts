@@ -1,6 +1,6 @@
 import type { EChartsOption } from 'echarts'
 import type { Points } from './chart-data'
-import { hiddenAxis, type ChartTheme } from './look'
+import { type ChartTheme, hiddenAxis } from './look'
 
 /** In pixels: the width of the amounts on the right, the gap between elements, and the width of one letter of a name. */
 const valueWidth = 84

@@ -1,7 +1,7 @@
 import type { EChartsOption } from 'echarts'
 import { booksText } from '../../../ui/text/later'
 import type { Heat } from './chart-data'
-import { hiddenAxis, type ChartTheme } from './look'
+import { type ChartTheme, hiddenAxis } from './look'
 
 /** Weekdays are rows and hours are columns. The higher the sales, the more a cell contrasts with the background. */
 export function heatOption({ cells, hours }: Heat, look: ChartTheme): EChartsOption {

@@ -38,10 +38,16 @@ export interface ReconciliationDay {
 }
 
 /** Includes rows that total 0, where the payouts equalled the takings. */
-export const withoutShift = ({ taken }: ReconciliationDay): TillTakings[] => taken.filter(({ shift }) => shift === undefined)
+export const withoutShift = ({ taken }: ReconciliationDay): TillTakings[] =>
+  taken.filter(({ shift }) => shift === undefined)
 
 /** Cash belonging to a shift that is neither open nor closed, because the shift was lost in a restore. */
-export function strayCashOf({ taken, closings, unclosed, currency }: ReconciliationDay): LeftOpen['strayCash'] {
+export function strayCashOf({
+  taken,
+  closings,
+  unclosed,
+  currency,
+}: ReconciliationDay): LeftOpen['strayCash'] {
   const known = new Set([...unclosed, ...closings.map(({ shift }) => shift)].map(({ number }) => number))
   const cash = taken.filter(({ method }) => method === 'cash')
   return [...new Set(cash.flatMap(({ shift }) => shift ?? []))]
@@ -52,7 +58,8 @@ export function strayCashOf({ taken, closings, unclosed, currency }: Reconciliat
 
 /** The difference found by counting the safe on this day, less the day's corrections to it. */
 export function safeDifferenceOf({ safe: { differenceMinor }, movements }: ReconciliationDay) {
-  const corrections = differenceMinor === 0 ? [] : movements.filter(movement => movement.corrects?.drawer === safe)
+  const corrections =
+    differenceMinor === 0 ? [] : movements.filter(movement => movement.corrects?.drawer === safe)
   const correctedMinor = sum(corrections.map(correction => endsOf(correction).safeMinor ?? 0))
   return { correctedMinor, leftMinor: differenceMinor + correctedMinor }
 }
@@ -127,7 +134,11 @@ export function cardsByTill({
 }
 
 /** The cash left in each tray by its last shift of the day, by tray number. Trays that are back in use are excluded. */
-export function floatsLeft({ closings, unclosed, currency }: ReconciliationDay): [drawer: number, minor: number][] {
+export function floatsLeft({
+  closings,
+  unclosed,
+  currency,
+}: ReconciliationDay): [drawer: number, minor: number][] {
   const trays = inOrderOfClosing(closings).filter(
     ({ shift }) => shift.drawer !== safe && unclosed.every(({ drawer }) => drawer !== shift.drawer),
   )
@@ -144,7 +155,9 @@ export function totalsOf(day: ReconciliationDay) {
   const differences = closings
     .filter(({ shift }) => shift.drawer !== safe)
     .flatMap(closing => differencesOf(closing, day))
-  const offMinor = sum(differences.map(difference => (difference.currency === currency ? difference.minor : 0)))
+  const offMinor = sum(
+    differences.map(difference => (difference.currency === currency ? difference.minor : 0)),
+  )
   return {
     allMinor: amountOf(taken) - by('gift') - by('agency'),
     agencyMinor: by('agency'),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Closing } from '#shared/drawers/report'
 import type { Shift } from '#shared/drawers/shift'
-import { type ReconciliationDay, floatsLeft, strayCashOf, totalsOf } from './figures'
+import { floatsLeft, type ReconciliationDay, strayCashOf, totalsOf } from './figures'
 import { findingsOf } from './findings'
 
 const approved = { at: '2026-11-21T09:00:00Z', by: 'ana' }

@@ -5,9 +5,9 @@ import { safe } from '#shared/drawers/shift'
 import { sinceClosing } from '#shared/drawers/since-closing'
 import {
   cardsByTill,
-  type ReconciliationDay,
   differencesOf,
   machineDifferenceOf,
+  type ReconciliationDay,
   safeDifferenceOf,
   withoutShift,
 } from './figures'
@@ -117,7 +117,8 @@ function ofClosings(day: ReconciliationDay): ReconciliationFinding[] {
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length
-  const addsUp = !statusOf(day.leftOpen) && !found.some(finding => finding.is === 'accepted' || finding.is === 'raised')
+  const addsUp =
+    !statusOf(day.leftOpen) && !found.some(finding => finding.is === 'accepted' || finding.is === 'raised')
   const is = addsUp ? 'unapproved' : 'waiting'
   return waiting > 0 ? [...found, { is, of: waiting }] : found
 }

@@ -16,7 +16,7 @@ import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'
-import { type ReconciliationDay, floatsLeft } from './figures'
+import { floatsLeft, type ReconciliationDay } from './figures'
 import { useUsualDay } from './use-usual-day'
 
 const text = dayPageText.safe

@@ -49,7 +49,11 @@ function totalOf(lines: readonly ShiftTableLine[]): ShiftTableLine {
 }
 
 /** The day's shifts with their counts. Alt+A approves the first one awaiting approval. */
-export function ShiftsCard(props: { day: ReconciliationDay; people: Record<string, string>; onApproved(): void }) {
+export function ShiftsCard(props: {
+  day: ReconciliationDay
+  people: Record<string, string>
+  onApproved(): void
+}) {
   const { day, people, onApproved } = props
   const { currency, closings, unclosed, taken } = day
   const [ids] = useState(createTryIds)

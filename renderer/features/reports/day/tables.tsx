@@ -15,7 +15,14 @@ import { ReverseButton } from '../../drawers/reverse-button'
 import { moneyText, valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-venue'
-import { type Cards, cardsByTill, type ReconciliationDay, endsOf, machineDifferenceOf, withoutShift } from './figures'
+import {
+  type Cards,
+  cardsByTill,
+  endsOf,
+  machineDifferenceOf,
+  type ReconciliationDay,
+  withoutShift,
+} from './figures'
 
 const { headings } = booksText
 const till = {

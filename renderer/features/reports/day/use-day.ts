@@ -51,7 +51,9 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       currency,
       closings,
       tillNames: closed.answer.tillNames,
-      cardDays: closed.answer.cardDays?.filter(cardDay => cardDay.day === day && cardDay.currency === currency),
+      cardDays: closed.answer.cardDays?.filter(
+        cardDay => cardDay.day === day && cardDay.currency === currency,
+      ),
       cardPayments: rowsOf(page, 'card-payments').map(([terminalId, at, amountMinor]) => ({
         terminalId: String(terminalId),
         at: String(at),

@@ -6,7 +6,7 @@ import { drawerPath } from '../../../ui/paths'
 import { leftOpenText, dayPageText as text } from '../../../ui/text/later'
 import { dayText, moneyText } from '../rules/value-text'
 import type { ReconciliationDay } from './figures'
-import { type ReconciliationFinding, findingsOf, tones } from './findings'
+import { findingsOf, type ReconciliationFinding, tones } from './findings'
 
 /** Unresolved issues from a restore come first, since they affect all of the day's figures. */
 export function Verdict({ day }: { day: ReconciliationDay }) {
@@ -27,7 +27,13 @@ export function Verdict({ day }: { day: ReconciliationDay }) {
 function Findings({ day, isComplete }: { day: ReconciliationDay; isComplete: boolean }) {
   const [first, ...others] = findingsOf(day)
   if (!first) return null
-  const said = ({ is, of = '', minor = 0, currency = day.currency, day: ofShift = day.day }: ReconciliationFinding) =>
+  const said = ({
+    is,
+    of = '',
+    minor = 0,
+    currency = day.currency,
+    day: ofShift = day.day,
+  }: ReconciliationFinding) =>
     text.findings[is].says({
       of: String(of),
       sum: moneyText(Math.abs(minor), currency),

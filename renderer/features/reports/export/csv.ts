@@ -1,6 +1,6 @@
 import { csvFile, csvText } from '#shared/base/csv'
 import { localAt } from '#shared/base/local-time'
-import { exportedDay, type ExportableReport, withCancelled } from '#shared/reports/report-sheet'
+import { type ExportableReport, exportedDay, withCancelled } from '#shared/reports/report-sheet'
 import { columnsOf, type ReportName, type TableColumn, totalRow, valueInWords } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { ReportRow } from '../rules/table'

@@ -1,4 +1,4 @@
-import { sheetOf, type ExportableReport } from '#shared/reports/report-sheet'
+import { type ExportableReport, sheetOf } from '#shared/reports/report-sheet'
 
 /** A report's table as an XLSX file. The writer library is loaded on demand. */
 export async function workbookOf(report: ExportableReport): Promise<Blob> {

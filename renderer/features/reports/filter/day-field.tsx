@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { classes } from '../../../ui/classes'
 import { dayAndYear } from '../../../ui/dates'
 import { floatingLook } from '../../../ui/floating-look'
@@ -6,8 +6,6 @@ import { reportsText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
 import { readLastDay, readPastDay } from '../rules/past-day'
 import { useVenueMoment } from '../use-venue'
-import { useLayoutEffect } from 'react'
-
 
 export interface DayFieldProps {
   label: string

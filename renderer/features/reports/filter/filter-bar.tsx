@@ -4,7 +4,14 @@ import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import type { ReportSelection } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
-import { type Days, daysOf, type NamedPeriod, namedPeriods, type ReportPeriod, pastPeriods } from '../rules/days'
+import {
+  type Days,
+  daysOf,
+  type NamedPeriod,
+  namedPeriods,
+  pastPeriods,
+  type ReportPeriod,
+} from '../rules/days'
 import { daysText } from '../rules/period-text'
 import { monthsText } from '../rules/value-text'
 import { CurrencyField } from './currency-field'
@@ -106,7 +113,11 @@ const own = 'own'
 const keyOf = ({ from, until }: Days) => `${from}/${until}`
 
 /** Selects a named period, a past month, quarter or year, or a custom date range. */
-export function PeriodField(props: { period: ReportPeriod; today: string; onPeriod(period: ReportPeriod): void }) {
+export function PeriodField(props: {
+  period: ReportPeriod
+  today: string
+  onPeriod(period: ReportPeriod): void
+}) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
   const listed = new Map(pastPeriods(today).map(days => [keyOf(days), days]))

@@ -9,7 +9,13 @@ const text = reportsText.filter
 const all = ''
 
 /** Selects one of the upcoming events' ticket types by name. */
-export function TicketField({ asked, onAsk }: { asked: ReportSelection; onAsk(asked: ReportSelection): void }) {
+export function TicketField({
+  asked,
+  onAsk,
+}: {
+  asked: ReportSelection
+  onAsk(asked: ReportSelection): void
+}) {
   const { ticket = all, ...anyTicket } = asked
   const { answer } = useRead(() => terminal.events.lists())
   const inUse = answer?.ticketTypes.filter(({ events }) => events > 0).map(({ name }) => name) ?? []

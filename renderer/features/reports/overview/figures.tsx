@@ -82,7 +82,10 @@ export function figuresOf(page: ReportPage): Record<(typeof keys)[number], numbe
   return Object.fromEntries(keys.map(key => [key, figure(key)])) as ReturnType<typeof figuresOf>
 }
 
-function soldOf(page: ReportPage, without: SalesTotals = { tickets: 0, grossMinor: 0, netMinor: 0 }): SalesTotals {
+function soldOf(
+  page: ReportPage,
+  without: SalesTotals = { tickets: 0, grossMinor: 0, netMinor: 0 },
+): SalesTotals {
   return {
     grossMinor: figuresOf(page).gross - without.grossMinor,
     netMinor: figuresOf(page).net - without.netMinor,

@@ -1,8 +1,8 @@
 import { reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
-import { type ReportSelection, addressOf } from '../rules/asked'
-import { type Days, eachDay, lengthOf, placeInDay, type DayAndHour } from '../rules/days'
+import { addressOf, type ReportSelection } from '../rules/asked'
+import { type DayAndHour, type Days, eachDay, lengthOf, placeInDay } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 

@@ -14,7 +14,9 @@ export function figureChart(
   const text =
     kind === 'money' && as !== 'bars' ? (minor: number) => wholeMoneyText(minor, told.currency) : exact
   const known = points.filter(({ value }) => value !== null)
-  const spoken = (as === 'line' ? known.slice(-1) : known).map(point => `${point.label} ${exact(point.value ?? 0)}`)
+  const spoken = (as === 'line' ? known.slice(-1) : known).map(
+    point => `${point.label} ${exact(point.value ?? 0)}`,
+  )
   const figure = booksText.headings[heading]
   const description = reportsText.chart.described(figure, spoken, spoken.length)
   return { as, figure, points, text, exact, description, ...(kind === 'share' && { most: 1 }) }

@@ -18,7 +18,8 @@ export interface Paced {
 const daysDrawnAfter = 30
 
 const daysAt = columnOf('run-pace', 'days').at
-const daysToGo = ({ firstNight }: ProductionRun, day: string) => lengthOf({ from: day, until: firstNight }) - 1
+const daysToGo = ({ firstNight }: ProductionRun, day: string) =>
+  lengthOf({ from: day, until: firstNight }) - 1
 const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
 
 /** A run's cumulative total a given number of days before its first night. */

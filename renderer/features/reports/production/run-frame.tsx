@@ -64,7 +64,9 @@ export function RunFrame(props: RunFrameProps) {
         />
         <CurrencyField
           currency={told.currency}
-          currencies={runs.filter(candidate => candidate.productionId === run?.productionId).map(run => run.currency)}
+          currencies={runs
+            .filter(candidate => candidate.productionId === run?.productionId)
+            .map(run => run.currency)}
         />
         {fields}
       </fieldset>

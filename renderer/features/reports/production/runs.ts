@@ -1,5 +1,5 @@
 import { pathOf } from '../pages'
-import { type ReportSelection, addressOf } from '../rules/asked'
+import { addressOf, type ReportSelection } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 
 /** The dates of a production that are priced in one currency. */
@@ -25,7 +25,8 @@ export const runsOf = (rows: readonly ReportRow[]): ProductionRun[] =>
     sold: Number(sold),
   }))
 
-const bestSelling = (runs: readonly ProductionRun[]) => runs.toSorted((one, other) => other.sold - one.sold)[0]
+const bestSelling = (runs: readonly ProductionRun[]) =>
+  runs.toSorted((one, other) => other.sold - one.sold)[0]
 
 /** A production's run in this currency, falling back to its best-selling run. */
 export function runOf(runs: readonly ProductionRun[], productionId: string, currency: string | undefined) {
@@ -40,14 +41,21 @@ export function usualRun(runs: readonly ProductionRun[], today: string): Product
 }
 
 /** The runs that a run can be compared with. */
-export const runsBefore = (runs: readonly ProductionRun[], { productionId, firstNight }: ProductionRun): ProductionRun[] =>
+export const runsBefore = (
+  runs: readonly ProductionRun[],
+  { productionId, firstNight }: ProductionRun,
+): ProductionRun[] =>
   runs.filter(run => run.sold > 0 && run.firstNight <= firstNight && run.productionId !== productionId)
 
 /**
  * The latest of the most similar runs, which must share this run's name or type. Each criterion narrows the candidates,
  * unless it would eliminate them all.
  */
-export function mostAlike(earlier: readonly ProductionRun[], run: ProductionRun, today: string): ProductionRun | undefined {
+export function mostAlike(
+  earlier: readonly ProductionRun[],
+  run: ProductionRun,
+  today: string,
+): ProductionRun | undefined {
   const likenesses: ((other: ProductionRun) => boolean)[] = [
     other => other.currency === run.currency,
     other => other.name === run.name,

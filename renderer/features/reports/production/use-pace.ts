@@ -15,7 +15,11 @@ const text = runsText.pace
  * The running totals chart, its figure selector and a summary of the run's progress.
  * @param pages the report results for the run and for `other`
  */
-export function usePace({ run, today, told }: ChosenRun, other: ProductionRun | undefined, pages?: ReportPage[]) {
+export function usePace(
+  { run, today, told }: ChosenRun,
+  other: ProductionRun | undefined,
+  pages?: ReportPage[],
+) {
   const [wanted, onValue] = useState<PaceFigure>('sales')
   const isForeign = other !== undefined && other.currency !== run?.currency
   const figures = paceFigures.filter(paceFigure => !isForeign || paceFigure !== 'sales')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type ReportSelection, addressOf, carriedOn, filterOf, readAsked } from './asked'
+import { addressOf, carriedOn, filterOf, type ReportSelection, readAsked } from './asked'
 
 const searchOf = (address: string) => address.split('?')[1] ?? ''
 

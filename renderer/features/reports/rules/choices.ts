@@ -50,7 +50,10 @@ export function marksIn(name: ReportName, { events, productions }: ProgrammeChoi
   const at = (wanted: string) => columnsOf(name).findIndex(({ key }) => key === wanted)
   const [idAt, marks] =
     at('eventId') < 0
-      ? [at('productionId'), new Map(productions.map(production => [production.productionId, markOfAll(production.dates)]))]
+      ? [
+          at('productionId'),
+          new Map(productions.map(production => [production.productionId, markOfAll(production.dates)])),
+        ]
       : [at('eventId'), new Map(events.map(event => [event.eventId, event.mark]))]
   if (at('status') >= 0) marks.clear()
   return (row: ReportRow) => marks.get(String(row[idAt]))

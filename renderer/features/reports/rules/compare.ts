@@ -1,15 +1,15 @@
 import type { ReportPage } from '#shared/reports/contract'
 import {
+  type BusinessDaySettings,
+  type DayAndHour,
   type Days,
   daysBefore,
   daysOf,
   lengthOf,
   monthsUntil,
-  type ReportPeriod,
   placeInDay,
   plusDays,
-  type BusinessDaySettings,
-  type DayAndHour,
+  type ReportPeriod,
   wholeMonthsIn,
 } from './days'
 import { columnOf, sumOf } from './table'
@@ -22,7 +22,11 @@ export interface ComparisonPeriod {
 }
 
 /** @returns undefined for the period `everything`, which has nothing before it */
-export function comparisonOf(period: ReportPeriod, shown: Days, now: DayAndHour): ComparisonPeriod | undefined {
+export function comparisonOf(
+  period: ReportPeriod,
+  shown: Days,
+  now: DayAndHour,
+): ComparisonPeriod | undefined {
   if (period === 'everything') return undefined
   const isShort = shown.until === now.day && lengthOf(shown) <= 7
   const days =

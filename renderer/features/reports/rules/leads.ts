@@ -1,6 +1,6 @@
 import type { ReportName } from '#shared/reports/reports'
 import { pathOf, type ReportPageSpec } from '../pages'
-import { type ReportSelection, addressOf } from './asked'
+import { addressOf, type ReportSelection } from './asked'
 import { columnOf, type ReportRow } from './table'
 
 /**

@@ -4,7 +4,19 @@ import type { ReportSelection } from './asked'
 
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
 export function narrowedTo(
-  { seller, terminalId, method, extra, priceKey, weekday, hour, zone, priceName, playsOn, seat }: ReportSelection,
+  {
+    seller,
+    terminalId,
+    method,
+    extra,
+    priceKey,
+    weekday,
+    hour,
+    zone,
+    priceName,
+    playsOn,
+    seat,
+  }: ReportSelection,
   text: Catalogue['exportText']['filters']['narrowed'] = reportsText.filter.narrowed,
 ): string[] {
   return [

@@ -1,4 +1,4 @@
-import { daysOf, type ReportPeriod, plusDays } from './days'
+import { daysOf, plusDays, type ReportPeriod } from './days'
 
 /**
  * The last day with sales on or before the `usual` day, as a named period if possible. If there is none, falls back to

@@ -5,7 +5,7 @@ import type { ReportValue } from '#shared/reports/value'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'
-import type { Days, BusinessDaySettings } from './days'
+import type { BusinessDaySettings, Days } from './days'
 
 /** The currency and time settings for formatting a page's values. */
 export interface ValueFormatContext extends BusinessDaySettings {

@@ -1,5 +1,5 @@
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { areaOf, labelOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
+import { areaOf, labelOf, rowOf, type SeatPlan } from '../../../seat-plan/plan'
 import { formatMoney, named, placeText } from '../../../ui/text'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { type ValueFormatContext, valueText } from '../rules/value-text'
@@ -13,7 +13,11 @@ export function describeSale(sales: SeatSales, told: ValueFormatContext, index: 
 export const seatName = (plan: SeatPlan, index: number) =>
   placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index))
 
-function stateOf({ condition, soldAt, paidMinor, heldFor }: SeatSales, told: ValueFormatContext, index: number): string {
+function stateOf(
+  { condition, soldAt, paidMinor, heldFor }: SeatSales,
+  told: ValueFormatContext,
+  index: number,
+): string {
   const text = reportsText.seats
   switch (condition[index]) {
     case unsold:

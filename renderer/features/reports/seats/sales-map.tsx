@@ -10,7 +10,7 @@ import type { SeatWords } from '../../../seat-map/seat-words'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons } from '../../../seat-map/zoom-buttons'
-import { areaOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
+import { areaOf, rowOf, type SeatPlan } from '../../../seat-plan/plan'
 import { named, placeText } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 

@@ -1,4 +1,4 @@
-import { type SettlementDraft, markOfPaper, sumOf } from '#shared/drawers/settlement'
+import { markOfPaper, type SettlementDraft, sumOf } from '#shared/drawers/settlement'
 import { applyTerms } from '#shared/drawers/terms'
 import { language } from '../../../ui/text/language'
 import { statementText } from '../../../ui/text/later'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
-import type { SettlementDraft, SettlementLine, Settlement } from '#shared/drawers/settlement'
+import type { Settlement, SettlementDraft, SettlementLine } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { useSession } from '../../../stores/session'

@@ -1,4 +1,4 @@
-import type { SettlementDraft, Settlement } from '#shared/drawers/settlement'
+import type { Settlement, SettlementDraft } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -61,7 +61,9 @@ export function ClosedSheet(props: { of: Settlement; closed: Closed; hasChanged:
   const { timeZone } = useTelling()
   const { house: venue, sales, letterhead = closed.letterhead } = of
   const by = useDrawers()?.people[of.by] ?? of.by
-  const before = closed.settlements.filter(settlement => settlement.number === of.number && settlement.supplement < of.supplement)
+  const before = closed.settlements.filter(
+    settlement => settlement.number === of.number && settlement.supplement < of.supplement,
+  )
   usePageKeys({ Escape: onBack })
   return (
     <>

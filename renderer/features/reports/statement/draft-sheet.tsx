@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { LastDrawerNumbers } from '#shared/drawers/last-numbers'
-import { type SettlementDraft, draftOf, hasNews, type Settlement } from '#shared/drawers/settlement'
+import { draftOf, hasNews, type Settlement, type SettlementDraft } from '#shared/drawers/settlement'
 import { statementIn, statementQuestion } from '#shared/drawers/statement'
 import { useTerminal } from '../../../stores/terminal'
 import { FailureCallout } from '../../../ui/failure-callout'

@@ -1,4 +1,4 @@
-import type { SettlementDraft, Settlement } from '#shared/drawers/settlement'
+import type { Settlement, SettlementDraft } from '#shared/drawers/settlement'
 import { statementText as text } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
 import { rowsOf, useReports } from '../use-reports'

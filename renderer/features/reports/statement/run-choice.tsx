@@ -65,7 +65,8 @@ function RunRow({
   const told = useTelling()
   const { markOf } = useCancelled()
   const ticked = lines.filter(line => chosen.includes(line.eventId)).length
-  const without = (gone: readonly SettlementLine[]) => chosen.filter(id => gone.every(line => line.eventId !== id))
+  const without = (gone: readonly SettlementLine[]) =>
+    chosen.filter(id => gone.every(line => line.eventId !== id))
   const mark = (eventId = '') => {
     const own = settled.get(eventId)
     if (!own) return []

@@ -1,4 +1,4 @@
-import type { SettlementLine, Settlement } from '#shared/drawers/settlement'
+import type { Settlement, SettlementLine } from '#shared/drawers/settlement'
 
 export type SettlementsByEvent = ReadonlyMap<string, Pick<Settlement, 'number'>>
 
@@ -52,7 +52,11 @@ export function runsOf(
 }
 
 /** The key under which entered terms are stored: the production, promoter and settlement of the first selected date. */
-export function dealOf([first = '']: readonly string[], runs: readonly SettlementRun[], settled: SettlementsByEvent): string {
+export function dealOf(
+  [first = '']: readonly string[],
+  runs: readonly SettlementRun[],
+  settled: SettlementsByEvent,
+): string {
   const isFirst = ({ eventId }: SettlementLine) => eventId === first
   const run = runs.find(({ lines }) => lines.some(isFirst))
   return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])

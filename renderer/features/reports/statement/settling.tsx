@@ -1,5 +1,11 @@
 import { type ReactNode, useState } from 'react'
-import { type SettlementDraft, type SettlementLine, mostSettled, scopeOf, settlementsByEvent } from '#shared/drawers/settlement'
+import {
+  mostSettled,
+  type SettlementDraft,
+  type SettlementLine,
+  scopeOf,
+  settlementsByEvent,
+} from '#shared/drawers/settlement'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { statementText as text } from '../../../ui/text/later'

@@ -4,7 +4,7 @@ import { sum } from '#shared/orders/worth'
 import { Card } from '../../../ui/card'
 import { statementText } from '../../../ui/text/later'
 import { useTelling } from '../use-venue'
-import { Sums, type SettlementTotalsProps } from './sums'
+import { type SettlementTotalsProps, Sums } from './sums'
 import { Dates, Prices } from './tables'
 import { useCancelled } from './use-cancelled'
 import { useRunWords } from './use-run-words'
@@ -12,7 +12,8 @@ import { useRunWords } from './use-run-words'
 const text = statementText.sheet
 const distinct = (names: readonly string[]) => [...new Set(names)]
 
-export const promotersOf = (lines: readonly SettlementLine[]) => distinct(lines.flatMap(line => line.presenter || []))
+export const promotersOf = (lines: readonly SettlementLine[]) =>
+  distinct(lines.flatMap(line => line.presenter || []))
 
 interface SheetProps extends SettlementTotalsProps {
   venue: string
@@ -33,7 +34,9 @@ export function Sheet({ venue, letterhead, sales, children, ...sums }: SheetProp
   // A supplement lists only the dates that changed, but its seat counts cover all dates.
   const cancelled = [
     ...new Map(
-      [...before, of].flatMap(settlement => settlement.lines.filter(markOf)).map(line => [line.eventId, line]),
+      [...before, of]
+        .flatMap(settlement => settlement.lines.filter(markOf))
+        .map(line => [line.eventId, line]),
     ).values(),
   ]
   const promoters = promotersOf(lines).join(', ')

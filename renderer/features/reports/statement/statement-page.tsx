@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { changedSettlements, type SettlementDraft, lineOf } from '#shared/drawers/settlement'
+import { changedSettlements, lineOf, type SettlementDraft } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { terminal } from '../../../transport'

@@ -61,14 +61,18 @@ function Summed<Row>({ title, rows, nameOf, columns, told }: TotalledTableProps<
 /** Sales by price, and a breakdown of the capacity. */
 export function Prices({ sales, told }: { sales: SettlementSales; told: ValueFormatContext }) {
   const { prices, holds } = sales
-  const kinds = holds.map(hold => `${count(hold.places)} ${booksText.blockedFor[hold.heldFor] ?? hold.heldFor}`)
+  const kinds = holds.map(
+    hold => `${count(hold.places)} ${booksText.blockedFor[hold.heldFor] ?? hold.heldFor}`,
+  )
   return (
     <div className="space-y-1">
       <Summed
         title={text.byPrice}
         rows={prices}
         told={told}
-        nameOf={price => `${named(price.ticket)} · ${named(price.price)} · ${moneyText(price.each, told.currency)}`}
+        nameOf={price =>
+          `${named(price.ticket)} · ${named(price.price)} · ${moneyText(price.each, told.currency)}`
+        }
         columns={[
           [headings.freeTickets, 'count', freeIn],
           [text.paidFor, 'count', paidIn],
@@ -89,7 +93,15 @@ export const startOf = ({ starts }: SettlementLine, { timeZone }: ValueFormatCon
   starts && `${dayAndYear(starts, timeZone)}, ${timeOfDay(starts, timeZone)}`
 
 /** A row for each performance. */
-export function Dates({ title, lines, told }: { title: string; lines: readonly SettlementLine[]; told: ValueFormatContext }) {
+export function Dates({
+  title,
+  lines,
+  told,
+}: {
+  title: string
+  lines: readonly SettlementLine[]
+  told: ValueFormatContext
+}) {
   const { markOf } = useCancelled()
   return (
     <Summed

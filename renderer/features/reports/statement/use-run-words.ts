@@ -9,7 +9,9 @@ export function useRunWords(): (lines: readonly SettlementLine[]) => string {
   const { productions } = useChoices()
   const timeZone = useTimeZone()
   return useMemo(() => {
-    const productionOf = new Map(productions.flatMap(production => production.dates.map(({ eventId }) => [eventId, production])))
+    const productionOf = new Map(
+      productions.flatMap(production => production.dates.map(({ eventId }) => [eventId, production])),
+    )
     return lines => runInWords(lines, productionOf, timeZone)
   }, [productions, timeZone])
 }

@@ -10,7 +10,11 @@ const sampledRows = 30
 const shortText = 16
 
 /** Samples a column: its first few values, the last and the longest. */
-function samplesOf({ at, kind }: TableColumn, rows: readonly ReportRow[], told: ValueFormatContext): string[] {
+function samplesOf(
+  { at, kind }: TableColumn,
+  rows: readonly ReportRow[],
+  told: ValueFormatContext,
+): string[] {
   const lengthIn = (row: ReportRow) => String(row[at] ?? '').length
   const longest = rows.reduce((one, other) => (lengthIn(other) > lengthIn(one) ? other : one), [])
   return [...rows.slice(0, sampledRows), ...rows.slice(-1), longest].map(row =>

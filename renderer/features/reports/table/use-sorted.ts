@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { create } from 'zustand'
 import type { ReportName } from '#shared/reports/reports'
-import { columnOf, inUsualOrder, type SortOrder, type ReportRow, sortRows } from '../rules/table'
+import { columnOf, inUsualOrder, type ReportRow, type SortOrder, sortRows } from '../rules/table'
 import type { ValueFormatContext } from '../rules/value-text'
 
 const useOrders = create<Partial<Record<ReportName, SortOrder>>>(() => ({}))

@@ -57,9 +57,7 @@ export function DateChoice(props: {
               key={eventId}
               label={label}
               checked={chosen.includes(eventId)}
-              onChecked={isIn =>
-                onChosen(isIn ? [...chosen, eventId] : chosen.filter(id => id !== eventId))
-              }
+              onChecked={isIn => onChosen(isIn ? [...chosen, eventId] : chosen.filter(id => id !== eventId))}
             />
           ))}
         </div>

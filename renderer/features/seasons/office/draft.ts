@@ -16,7 +16,8 @@ const say = seasonsText.form.problems
 /** A price that has a field in the form. `singlesMinor` is missing if the package has this price but some of its dates do not. */
 export type OfferedPackagePrice = Omit<PackagePrice, 'priceMinor'> & { singlesMinor?: number }
 
-export const fieldOf = ({ zone, priceType }: OfferedPackagePrice) => `price.${priceType}.${zone.toLowerCase()}`
+export const fieldOf = ({ zone, priceType }: OfferedPackagePrice) =>
+  `price.${priceType}.${zone.toLowerCase()}`
 
 /** A package's form values. `prices` is keyed by `fieldOf`. */
 export const draftOf = (pack: Package | undefined) => ({

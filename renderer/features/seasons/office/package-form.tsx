@@ -25,7 +25,7 @@ import { BackLink } from '../../settings/parts/back-link'
 import { useVenueCurrency } from '../../settings/parts/use-venue-currency'
 import { dateName } from '../words'
 import { DateChoice } from './date-choice'
-import { type PackageDraft, draftOf, fieldOf, type OfferedPackagePrice, readDraft } from './draft'
+import { draftOf, fieldOf, type OfferedPackagePrice, type PackageDraft, readDraft } from './draft'
 import { packagePath, packagesPath } from './paths'
 
 const text = { ...seasonsText.packages, ...seasonsText.form }
@@ -75,7 +75,8 @@ export function PackageForm({
     async () => (eventIds.length > 0 ? terminal.seasons.zones({ eventIds }) : undefined),
     eventIds.join(),
   )
-  const isLeftOver = (price: OfferedPackagePrice) => !common.answer?.prices.some(candidate => fieldOf(candidate) === fieldOf(price))
+  const isLeftOver = (price: OfferedPackagePrice) =>
+    !common.answer?.prices.some(candidate => fieldOf(candidate) === fieldOf(price))
   const offered: OfferedPackagePrice[] = [
     ...new Map(
       [...(common.answer?.prices ?? []), ...(pack?.prices ?? []).filter(isLeftOver)].map(price => [

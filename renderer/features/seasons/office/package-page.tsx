@@ -91,7 +91,9 @@ export function PackagePage({
         <FailureCallout state={remove.state} />
         {state.status === 'failed' && <Callout tone="danger" title={text.notCounted} />}
         {hasCancelled(pack) && <Callout tone="warn" title={words.hasCancelled} />}
-        {subscribers.some(subscriber => subscriber.lacks?.length) && <Callout tone="warn" title={text.someLack} />}
+        {subscribers.some(subscriber => subscriber.lacks?.length) && (
+          <Callout tone="warn" title={text.someLack} />
+        )}
         <Card className="shrink-0 overflow-hidden">
           <Table<{ of: Package; figures: SeasonFigures }>
             caption={pack.name}

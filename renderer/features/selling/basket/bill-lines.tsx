@@ -107,7 +107,9 @@ function TicketLines({ bill }: { bill: Bill }) {
 
 /** Memoized: a basket may have hundreds of seats, and every click adds one. */
 const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; currency: string }) {
-  const isGoing = useTill(state => state.asked.some(request => request.doing === 'drop' && isSamePlace(request, seat)))
+  const isGoing = useTill(state =>
+    state.asked.some(request => request.doing === 'drop' && isSamePlace(request, seat)),
+  )
   const isChosen = useDesk(({ line }) => line !== undefined && isSamePlace(line, seat))
   return (
     <Line

@@ -1,6 +1,6 @@
 import { CircleAlert, Clock } from 'lucide-react'
 import { payments } from '../../../sale/page-till'
-import type { PaymentAttempt, CurrentSale } from '../../../sale/payment/sale'
+import type { CurrentSale, PaymentAttempt } from '../../../sale/payment/sale'
 import { Button } from '../../../ui/button'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { sellAgain } from '../acts'

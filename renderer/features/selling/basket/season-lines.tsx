@@ -1,24 +1,22 @@
+import { useLocation } from 'wouter'
 import { type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
-import { places } from '../../../sale/page-till'
+import { places, useTill } from '../../../sale/page-till'
 import { isNumbered, seatNumber } from '../../../sale/rules/bill'
 import { seasonNameOf } from '../../../sale/rules/season-name'
 import { useTimeZone } from '../../../stores/terminal'
-import { shortDay } from '../../../ui/dates'
-import { named } from '../../../ui/text'
-import { seasonsText } from '../../../ui/text/later'
-import { useDesk } from '../desk'
-import { whereInWords } from '../seating/seating-words'
-import { Line } from './line'
-import { useLocation } from 'wouter'
-import { useTill } from '../../../sale/page-till'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
+import { shortDay } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
+import { named } from '../../../ui/text'
+import { seasonsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
-
+import { useDesk } from '../desk'
+import { whereInWords } from '../seating/seating-words'
+import { Line } from './line'
 
 const text = seasonsText.sale
 
@@ -33,7 +31,8 @@ function OpenRenewals({ lines }: { lines: readonly TicketLine[] }) {
   )
   const open = answer?.rows.find(
     ({ status, seasons }) =>
-      status === 'reserved' && seasons?.some(candidate => lines.some(({ season }) => season?.name === candidate.name)),
+      status === 'reserved' &&
+      seasons?.some(candidate => lines.some(({ season }) => season?.name === candidate.name)),
   )
   if (!open || answer?.username !== username) return null
   return (

@@ -38,7 +38,9 @@ export function leftCounter(plan: SeatPlan, types: readonly TicketType[]) {
   const leftIn = (entry: InventoryArea) => {
     const slots = wholeAreas.includes(entry.area.areaId) ? [] : unsold.get(entry.area.areaId)
     if (!slots) return 0
-    return placesIn([entry], slotState.free) - slots.filter(slot => entry.states[slot] === slotState.free).length
+    return (
+      placesIn([entry], slotState.free) - slots.filter(slot => entry.states[slot] === slotState.free).length
+    )
   }
   return (areas: readonly InventoryArea[]): number => areas.reduce((sum, area) => sum + leftIn(area), 0)
 }

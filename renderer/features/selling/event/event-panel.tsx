@@ -2,6 +2,7 @@ import { CalendarDays } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { useNotice } from '../../../sale/page-till'
 import { type InventoryFacts, useInventory, useInventoryFacts, useSeatPlan } from '../../../stores/inventory'
+import { Kbd } from '../../../ui/kbd'
 import { counterText, named } from '../../../ui/text'
 import { chooseUsual, useChoice } from '../choice'
 import { useDesk } from '../desk'
@@ -10,9 +11,7 @@ import { NoticeLine } from '../prices/notice-line'
 import { PriceKeys } from '../prices/price-keys'
 import { EventHead } from './event-head'
 import { SeatedEvent } from './seated-event'
-import { Kbd } from '../../../ui/kbd'
 import { TicketTypeCard } from './ticket-type-card'
-
 
 /** The middle of the counter: the chosen event, its seats or ticket types, and the keys that sell them. */
 export function EventPanel() {

@@ -1,6 +1,8 @@
 import { useLayoutEffect, useMemo } from 'react'
+import { create } from 'zustand'
 import type { InventoryArea } from '#shared/events/contract'
 import { isSamePlace } from '#shared/orders/order-rules'
+import type { OverduePlace } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
 import { exchangeInForce } from '../../../sale/exchange/exchange-store'
 import { currentBasket, useExchange, useTill } from '../../../sale/page-till'
@@ -11,10 +13,7 @@ import type { AreaPlace, OccupancyView } from '../../../seat-map/occupancy/looks
 import { useBaskets } from '../../../stores/baskets'
 import { useInventory } from '../../../stores/inventory'
 import { useTerminal } from '../../../stores/terminal'
-import { create } from 'zustand'
-import { type OverduePlace } from '#shared/selling/contract'
 import { terminal } from '../../../transport'
-
 
 /** The displayed event's places whose reservation has expired. */
 const useOverdue = create<{ places: readonly OverduePlace[] }>(() => ({ places: [] }))

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useRef } from 'react'
 import { placesAvailability } from '../../../sale/rules/availability'
-import { type TicketOffer, priceFor } from '../../../sale/rules/offers'
+import { priceFor, type TicketOffer } from '../../../sale/rules/offers'
 import type { Board } from '../../../seat-map/occupancy/board'
 import { toggleFilter } from '../../../seat-map/occupancy/filter'
 import { useBoard } from '../../../seat-map/occupancy/use-board'

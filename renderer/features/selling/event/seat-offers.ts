@@ -1,4 +1,4 @@
-import { type TicketOffer, offerForZone } from '../../../sale/rules/offers'
+import { offerForZone, type TicketOffer } from '../../../sale/rules/offers'
 
 /** A ticket type and the zones that it sells. These zones share one price and one colour. */
 export interface SeatOffer {

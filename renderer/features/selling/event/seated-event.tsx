@@ -35,7 +35,8 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
 
   const seatOffers = useMemo(() => seatOffersOf(plan.zones, offers), [plan, offers])
   const zoneColours = useMemo(
-    () => plan.zones.map(zone => zoneColour(seatOffers.findIndex(seatOffer => seatOffer.zones.includes(zone)))),
+    () =>
+      plan.zones.map(zone => zoneColour(seatOffers.findIndex(seatOffer => seatOffer.zones.includes(zone)))),
     [plan, seatOffers],
   )
   const describe = useCallback(

@@ -13,8 +13,10 @@ interface BegunEventCandidate {
  * Whether a customer buying at `nowMs` is late. If the event has an end time (a festival, say), that is used instead of
  * the start.
  */
-export const hasBegun = ({ start, end = start }: Pick<BegunEventCandidate, 'start' | 'end'>, nowMs: number): boolean =>
-  Date.parse(end) <= nowMs
+export const hasBegun = (
+  { start, end = start }: Pick<BegunEventCandidate, 'start' | 'end'>,
+  nowMs: number,
+): boolean => Date.parse(end) <= nowMs
 
 /**
  * The event to offer instead of one that has begun: the same show's next performance, else the next event. It must be

@@ -12,7 +12,10 @@ const lateComersMs = 30 * 60_000
  * The event to open by default: the first that is on sale, has places left and is upcoming or started less than
  * `lateComersMs` ago. `events` are sorted by start.
  */
-export function eventInFront<E extends FrontEventCandidate>(events: readonly E[], nowMs: number): E | undefined {
+export function eventInFront<E extends FrontEventCandidate>(
+  events: readonly E[],
+  nowMs: number,
+): E | undefined {
   return events.find(
     ({ start, status, left }) => status === 'on-sale' && left > 0 && Date.parse(start) + lateComersMs > nowMs,
   )

@@ -118,7 +118,13 @@ function AtDevice({
   )
 }
 
-function Declined({ exchange, bill: { totalMinor, currency = '' } }: { exchange: ExchangeInProgress; bill: Bill }) {
+function Declined({
+  exchange,
+  bill: { totalMinor, currency = '' },
+}: {
+  exchange: ExchangeInProgress
+  bill: Bill
+}) {
   const parts = useTender(state => state.parts)
   const cardMinor = dueMinor(parts, totalMinor)
   const card = {

@@ -1,6 +1,10 @@
 import { navigate } from 'wouter/use-hash-location'
 import { wasPaidElsewhere } from '#shared/orders/elsewhere'
-import { type ExchangeInProgress, exchangeInForce, type ExchangeSettlement } from '../../../sale/exchange/exchange-store'
+import {
+  type ExchangeInProgress,
+  type ExchangeSettlement,
+  exchangeInForce,
+} from '../../../sale/exchange/exchange-store'
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../sale/page-till'
 import { stillWanted } from '../../../sale/rules/exchange-bill'
 import { inCash } from '../../../stores/terminal'

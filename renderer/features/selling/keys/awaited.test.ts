@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { type PaymentAttempt, type LastSale, openSale } from '../../../sale/payment/sale'
+import { type LastSale, openSale, type PaymentAttempt } from '../../../sale/payment/sale'
 import { createTillStore } from '../../../sale/till-store'
 import { eventsOf, noEvents, useEvents } from '../../../stores/events'
 import { type PlannedInventory, useInventory } from '../../../stores/inventory'

@@ -48,7 +48,7 @@ import { openPanel, payByCard } from '../tender/acts'
 import { useTender } from '../tender/tender-store'
 import { type KeyCommandName, type KeyRow, keyTable } from './key-table'
 import { type KeyCommand, rowOf } from './keys'
-import { isSaid, type ExplainedNeed, unmetOf } from './needs'
+import { type ExplainedNeed, isSaid, unmetOf } from './needs'
 import type { KeyContext } from './situation'
 
 /** The action for each command in the key table. */

@@ -1,4 +1,4 @@
-import { type Chord, chordOf, type ChordEvent } from '../../../ui/chord'
+import { type Chord, type ChordEvent, chordOf } from '../../../ui/chord'
 import type { FocusPlace } from '../../../ui/focus-place'
 import { type KeyCommandName, type KeyRow, keyTable } from './key-table'
 

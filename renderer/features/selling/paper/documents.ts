@@ -19,7 +19,10 @@ export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
  * A sale's main document: its tickets or, while it is unpaid, the invoice or reservation receipt. Merchandise-only sales
  * have just a receipt.
  */
-export const documentOf = ({ as, hasOnlyReceipt }: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocumentKind =>
+export const documentOf = ({
+  as,
+  hasOnlyReceipt,
+}: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocumentKind =>
   as === 'invoice' ? 'invoice' : as === 'reserved' || hasOnlyReceipt ? 'receipt' : 'tickets'
 
 /** Creates and shows a document of an order. Reports failures in the notice line. */

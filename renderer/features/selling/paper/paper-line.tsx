@@ -30,7 +30,15 @@ export function PaperLine({ sale, isBrief = false }: { sale: PrintableSale | und
   return <Quiet job={job} sale={sale} hasPrinter={paper.known && paper.printer.state !== 'none'} />
 }
 
-function Quiet({ job, sale, hasPrinter }: { job: PrintJobStatus | undefined; sale: PrintableSale; hasPrinter: boolean }) {
+function Quiet({
+  job,
+  sale,
+  hasPrinter,
+}: {
+  job: PrintJobStatus | undefined
+  sale: PrintableSale
+  hasPrinter: boolean
+}) {
   const { making } = useMaking()
   // During a payment, the shortcut's letter has another meaning.
   const isOpen = useTill(state => state.sale.step === 'open')

@@ -3,7 +3,7 @@ import { type Camera, toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { look } from '../../../seat-map/occupancy/looks'
 import type { Frame } from '../../../seat-map/use-gestures'
-import { labelOf, type SeatPlan, rowOf } from '../../../seat-plan/plan'
+import { labelOf, rowOf, type SeatPlan } from '../../../seat-plan/plan'
 import { mapText } from '../../../ui/text'
 
 /** A multi-seat selection, split into seats to request and seats that are unavailable. */

@@ -2,11 +2,11 @@ import { saleKeptFor } from '#shared/backups/kept-place'
 import type { Zone } from '#shared/halls/venue'
 import type { BlockWhy } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import { type TicketOffer, offerForZone, priceFor } from '../../../sale/rules/offers'
+import { offerForZone, priceFor, type TicketOffer } from '../../../sale/rules/offers'
 import { type Board, blockOf } from '../../../seat-map/occupancy/board'
 import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { areaOf, labelOf, marksOf, type SeatPlan, rowOf, seatKinds } from '../../../seat-plan/plan'
+import { areaOf, labelOf, marksOf, rowOf, type SeatPlan, seatKinds } from '../../../seat-plan/plan'
 import { counterText, formatMoney, named, placeText } from '../../../ui/text'
 
 export interface SeatFacts {

@@ -28,7 +28,11 @@ export function groupOf(
 }
 
 /** The arrangement of `seats`. `own` lists the customer's places, which are treated as available. */
-export function seatingIn(inventory: PlannedInventory, ownPlaces: readonly PlaceId[], seats = ownPlaces): SeatingExplanation {
+export function seatingIn(
+  inventory: PlannedInventory,
+  ownPlaces: readonly PlaceId[],
+  seats = ownPlaces,
+): SeatingExplanation {
   const areas = new Set(seats.map(({ areaId }) => areaId))
   const parts = seatedParts(inventory, ownPlaces).filter(({ areaId }) => areas.has(areaId))
   return seatingOf(parts, seats)

@@ -13,7 +13,7 @@ import { isTillInUse } from '../../../sale/till-store'
 import { seatAt } from '../../../seat-plan/plan'
 import type { BasketsState } from '../../../stores/baskets'
 import type { PlannedInventory } from '../../../stores/inventory'
-import { type EventSelection, currentChoice } from '../choice'
+import { currentChoice, type EventSelection } from '../choice'
 import { clearChoice, type Gathering, type SeatGroup, useDesk } from '../desk'
 import { exchangeNow } from '../exchange'
 import { finder } from './find-seats'
@@ -82,7 +82,9 @@ export function takeSeatAway({ inventory }: EventSelection, priceType: string): 
   const { gathering } = useDesk.getState()
   if (gathering?.priceTypes.includes(priceType)) {
     const party = listedPrice({ ...gathering, priceType }, inventory.ticketTypes)?.party ?? 1
-    const gone = gathering.priceTypes.flatMap((candidate, at) => (candidate === priceType ? [at] : [])).slice(-party)
+    const gone = gathering.priceTypes
+      .flatMap((candidate, at) => (candidate === priceType ? [at] : []))
+      .slice(-party)
     const priceTypes = gathering.priceTypes.filter((_, at) => !gone.includes(at))
     useDesk.setState({ gathering: priceTypes.length > 0 ? { ...gathering, priceTypes } : undefined })
     return
@@ -263,7 +265,9 @@ async function holdBest(
   }
   await places.exchange([want], instead, async basket => {
     await isShown(basket)
-    const seats = basket.lines.filter(line => isNumbered(line) && !kept.some(place => isSamePlace(place, line)))
+    const seats = basket.lines.filter(
+      line => isNumbered(line) && !kept.some(place => isSamePlace(place, line)),
+    )
     chose(groupOf(inventory, ticketType, accessible, seats))
   })
 }

@@ -1,7 +1,7 @@
 import { Check, CircleHelp, CreditCard } from 'lucide-react'
 import { cardDevice, devicePayments, useAsking } from '../../../sale/page-till'
 import type { DevicePayment } from '../../../sale/payment/device-payment'
-import type { DeviceStatus, CurrentSale } from '../../../sale/payment/sale'
+import type { CurrentSale, DeviceStatus } from '../../../sale/payment/sale'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'

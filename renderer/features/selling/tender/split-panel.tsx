@@ -200,7 +200,15 @@ export function SplitPanel(props: {
   )
 }
 
-function PartLine({ part, currency, onTakeBack }: { part: SplitPayment; currency: string; onTakeBack: () => void }) {
+function PartLine({
+  part,
+  currency,
+  onTakeBack,
+}: {
+  part: SplitPayment
+  currency: string
+  onTakeBack: () => void
+}) {
   const Icon = icons[part.method]
   const name = text.part[part.method]
   const { changeMinor } = cashOf([part], currency)

@@ -6,7 +6,7 @@ import { currentBill, notify, useExchange, useNotice, useTill } from '../../../s
 import { isTillInUse, recalled } from '../../../sale/till-store'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
-import { cashOf, type SplitPayment, part } from './split'
+import { cashOf, part, type SplitPayment } from './split'
 
 /** The tender's content: the banknotes, or another payment method's form. `declined` follows an exchange's declined card. */
 export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice' | 'declined'

@@ -1,4 +1,6 @@
+import { useState } from 'react'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import type { AccessState } from '#shared/tills/access-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'
@@ -8,14 +10,11 @@ import { clockTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { JoinForm } from '../../../ui/join-form'
 import { explain, keptOutText as text } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { AddressForm } from '../../computers/standstill/address-form'
-import { useState } from 'react'
-import { type AccessState } from '#shared/tills/access-contract'
-import { useAction } from '../../../ui/use-action'
 import { AccessForm } from '../access/access-form'
 import { accessFrom, emptyDraft } from '../access/draft'
-
 
 /** Shown when every node rejects this till. Explains the problem and what the user can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {

@@ -1,6 +1,9 @@
 import { useState } from 'react'
+import { isRefusal } from '#shared/contract/refusals'
 import type { UserSummary } from '#shared/users/contract'
 import { useUser } from '../../../stores/session'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -8,14 +11,10 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { accountText, commonText } from '../../../ui/text'
 import { adminText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { RightsFields } from './rights-fields'
 import { emptyStaffDraft, hasPin, recordOf, type StaffDraft, staffProblems } from './staff-draft'
-import { isRefusal } from '#shared/contract/refusals'
-import { createTryIds } from '../../../stores/try-ids'
-import { terminal } from '../../../transport'
-import { useAction } from '../../../ui/use-action'
-
 
 const text = adminText.users
 

@@ -1,7 +1,7 @@
-import { type SheetLine, type Sheet, tidied } from '../../../files/sheet'
+import { type Sheet, type SheetLine, tidied } from '../../../files/sheet'
 import { pairsOf } from '../geometry'
 import { isSumWord, rowNamedBy } from '../words'
-import { type DrawnCell, type DrawnLine, numbered, type DrawnPart } from './cells'
+import { type DrawnCell, type DrawnLine, type DrawnPart, numbered } from './cells'
 import { takeSideBlocks } from './side-blocks'
 
 /** A sheet that contains a drawing of a hall. */

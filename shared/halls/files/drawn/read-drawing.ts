@@ -1,6 +1,6 @@
 import { outlineOver } from '../../obstacles'
 import type { Point } from '../../seating-blocks'
-import { checkSeatCount, type PlanDraft, type DraftSeat, emptyDraft, groupsOf, sectionsOf } from '../draft'
+import { checkSeatCount, type DraftSeat, emptyDraft, groupsOf, type PlanDraft, sectionsOf } from '../draft'
 import { boxOf, rectangle, rowPitch } from '../geometry'
 import { letterRows, numberSeats, zonesByColour } from '../labelling'
 import type { Reading } from '../reading'
@@ -10,12 +10,12 @@ import {
   blocksOf,
   type DrawnCell,
   type DrawnLine,
+  type DrawnPart,
   isAisle,
   isPillar,
   isThing,
   mayNameSection,
   numbered,
-  type DrawnPart,
   stepOf,
 } from './cells'
 import type { DrawnSeating } from './drawn-lines'

@@ -1,5 +1,13 @@
 import { areasAtMost } from '../../plan'
-import { blocksOf, type DrawnCell, type DrawnLine, mayNameSection, numbered, type DrawnPart, stepOf } from './cells'
+import {
+  blocksOf,
+  type DrawnCell,
+  type DrawnLine,
+  type DrawnPart,
+  mayNameSection,
+  numbered,
+  stepOf,
+} from './cells'
 
 /** A block's cells on one line. */
 interface CellRun {

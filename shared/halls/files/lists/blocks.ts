@@ -1,7 +1,7 @@
 import { rowLabels } from '../../numbering'
 import { boxSeatsAtMost, noRow } from '../../place-label'
 import { checkSeatCount, groupsOf, rowsOf } from '../draft'
-import type { Reading, PlanRejectionReason } from '../reading'
+import type { PlanRejectionReason, Reading } from '../reading'
 import { rowNamedBy } from '../words'
 import type { SeatListEntry } from './entries'
 
@@ -112,7 +112,10 @@ const couldSkip = (seats: BlockSeats) => !seats.labels && spanOf(seats) > 1 && s
 const isEveryOther = (seats: BlockSeats) => couldSkip(seats) && seats.quantity === (spanOf(seats) + 1) / 2
 
 /** Gives each block its labels. `1` to `19` can be nineteen seats, or the ten odd ones. */
-export function withLabels(blocks: readonly SeatListBlock[], reading: Reading): (SeatListBlock & { labels: string[] })[] {
+export function withLabels(
+  blocks: readonly SeatListBlock[],
+  reading: Reading,
+): (SeatListBlock & { labels: string[] })[] {
   const names = (some: readonly SeatListBlock[]) =>
     some.map(one => `${reading.rowName(one)}: ${one.first}–${one.last}`)
   const uncounted = blocks.filter(block => !block.labels && block.quantity === undefined)

@@ -1,7 +1,7 @@
 import { type Sheet, tidied } from '../../../files/sheet'
 import type { Reading } from '../reading'
 import { isSumWord, rowNamedBy } from '../words'
-import { type SeatListColumn, type SeatListColumns, columnsOf } from './columns'
+import { columnsOf, type SeatListColumn, type SeatListColumns } from './columns'
 
 /** A line of a list, by column. Blank cells are absent. */
 export interface SeatListEntry extends Partial<Record<SeatListColumn, string>> {

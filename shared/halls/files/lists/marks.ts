@@ -17,7 +17,8 @@ const isYes = (text: string) => /^(y|yes|j|ja|x|1|true|wahr|[✓✔☑])$/i.test
 const isNo = (text: string) => /^(n|no|nein|0|false|falsch|none|keine|)$/i.test(text)
 
 /** On a line with several seats, `1` may be a count rather than a yes. */
-const saysYes = ({ seat = '' }: SeatListEntry, cell = '') => isYes(cell) && (cell !== '1' || /^\w+$/.test(seat))
+const saysYes = ({ seat = '' }: SeatListEntry, cell = '') =>
+  isYes(cell) && (cell !== '1' || /^\w+$/.test(seat))
 
 /** The yes/no columns for seat types. The first yes wins. */
 const kindColumns = [

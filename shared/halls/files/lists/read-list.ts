@@ -1,14 +1,13 @@
 import type { Sheet } from '../../../files/sheet'
 import { noRow } from '../../place-label'
-import { type PlanDraft, type DraftSeat, emptyDraft } from '../draft'
+import { type DraftSeat, emptyDraft, groupsOf, type PlanDraft, sectionsOf } from '../draft'
+import { pairsOf } from '../geometry'
 import type { Reading } from '../reading'
 import { guessedMeaning, settleKinds } from '../steps/kinds'
 import { isBoxName, numberIn } from '../words'
 import { blocksOf, withBoxes, withLabels } from './blocks'
-import { type SeatListEntry, entriesOf } from './entries'
+import { entriesOf, type SeatListEntry } from './entries'
 import { marksOf, unusedAnswersIn } from './marks'
-import { groupsOf, sectionsOf } from '../draft'
-import { pairsOf } from '../geometry'
 import { settleOddLabels, settleSpellings } from './values'
 
 type DraftSection = readonly DraftSeat[]

@@ -1,5 +1,5 @@
 import { labelLength } from '../../plan'
-import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
+import { type DraftSeat, groupsOf, type PlanDraft } from '../draft'
 import type { Reading } from '../reading'
 
 /** `12`, `12a`, `W1`, `C` or `XIV`. */

@@ -68,7 +68,9 @@ export const columns = {
 } as const satisfies Record<string, readonly [string, Codec]>
 
 /** One line of the file. `record` is its record type. */
-export type PlanRecordFields = { record: string } & { [Field in (typeof columns)[keyof typeof columns][0]]?: unknown }
+export type PlanRecordFields = { record: string } & {
+  [Field in (typeof columns)[keyof typeof columns][0]]?: unknown
+}
 
 export function isOwnHeading(cells: readonly string[]): boolean {
   const names = cells.map(joined)

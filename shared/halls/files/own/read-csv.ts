@@ -7,7 +7,7 @@ import { type HallPlan, hallPlan, type PlanRow, type PlanSection, zonesAtMost } 
 import { checkSeatCount } from '../draft'
 import type { Reading } from '../reading'
 import { isSumWord } from '../words'
-import { columns, type PlanRecordFields, isOwnHeading } from './format'
+import { columns, isOwnHeading, type PlanRecordFields } from './format'
 
 type PlanCsvRecord = PlanRecordFields & { line: number }
 
@@ -24,7 +24,11 @@ export function readOwnCsv(sheet: Sheet, reading: Reading): HallPlan {
   const entries = entriesOf(sheet, reading)
   const all = (record: string) => entries.filter(entry => entry.record === record)
   const idOf = ({ id, name, record }: PlanCsvRecord) => id ?? newIdFor(String(name ?? record))
-  const each = <Schema extends z.ZodObject>(record: string, schema: Schema, more: (entry: PlanCsvRecord) => object) =>
+  const each = <Schema extends z.ZodObject>(
+    record: string,
+    schema: Schema,
+    more: (entry: PlanCsvRecord) => object,
+  ) =>
     all(record)
       .map(entry => checked(schema, { ...entry, ...more(entry) }, reading))
       .filter(one => one !== undefined)
@@ -53,7 +57,10 @@ function entriesOf({ lines }: Sheet, reading: Reading): PlanCsvRecord[] {
     ([name, column]) => [names.indexOf(joined(name)), ...column] as const,
   )
   return lines.slice(at + 1).flatMap(({ number, cells }) => {
-    const entry: PlanCsvRecord = { line: number, record: cells[names.indexOf('record')]?.trim().toLowerCase() ?? '' }
+    const entry: PlanCsvRecord = {
+      line: number,
+      record: cells[names.indexOf('record')]?.trim().toLowerCase() ?? '',
+    }
     for (const [n, field, { read }] of present) if (cells[n]?.trim()) entry[field] = read(cells[n])
     if (records.includes(entry.record)) return entry
     if (entry.record !== 'record' && !isSumWord(entry.record))

@@ -1,6 +1,6 @@
 import { folded } from '../../../base/folded'
 import type { Point } from '../../seating-blocks'
-import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
+import { type DraftSeat, groupsOf, type PlanDraft } from '../draft'
 import { boxOf, move, rectangle } from '../geometry'
 import type { Reading } from '../reading'
 import { inCountingOrder } from '../words'

@@ -1,9 +1,7 @@
-import { type DraftSeat, groupsOf, rowsOf } from '../draft'
+import { type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { boxOf, move, pairsOf, rowPitch } from '../geometry'
 import type { PlanAnswerTo, Reading } from '../reading'
 import { inNaturalOrder } from '../words'
-import { sectionsOf } from '../draft'
-
 
 type NonEmptyRow = [DraftSeat, ...DraftSeat[]]
 

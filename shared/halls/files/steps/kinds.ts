@@ -1,5 +1,5 @@
 import { folded } from '../../../base/folded'
-import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
+import { type DraftSeat, groupsOf, type PlanDraft } from '../draft'
 import type { PlanAnswerTo, Reading } from '../reading'
 import { kindHintedBy, kindNamedBy } from '../words'
 import { leaveOut } from './labels'

@@ -1,6 +1,6 @@
 import { labelLength } from '../../plan'
 import { distance } from '../../seating-blocks'
-import { type PlanDraft, type DraftSeat, groupsOf } from '../draft'
+import { type DraftSeat, groupsOf, type PlanDraft } from '../draft'
 import type { Reading } from '../reading'
 
 /** Rejects seats whose names would not fit on a ticket. Truncating them could create duplicates. */

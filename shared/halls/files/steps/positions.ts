@@ -1,7 +1,7 @@
 import { coordinate } from '../../coordinate'
 import { distance, type Point } from '../../seating-blocks'
-import { type PlanDraft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
-import { type DraftBounds, boxOf, medianOf, move, Nearby, pairsOf } from '../geometry'
+import { type DraftSeat, groupsOf, type PlanDraft, rowsOf, sectionsOf } from '../draft'
+import { boxOf, type DraftBounds, medianOf, move, Nearby, pairsOf } from '../geometry'
 import type { Reading } from '../reading'
 import { leaveOut } from './labels'
 

@@ -2,7 +2,7 @@ import { UnreadableFile } from '../../../files/unreadable'
 import { newIdFor } from '../../ids'
 import { zonesAtMost } from '../../plan'
 import type { Zone } from '../../venue'
-import { type PlanDraft, groupsOf } from '../draft'
+import { groupsOf, type PlanDraft } from '../draft'
 import type { Reading } from '../reading'
 import { inCountingOrder, kindHintedBy } from '../words'
 

@@ -36,7 +36,10 @@ export const rowOfGroup = ({ groups }: Pick<SvgShape, 'groups'>): string | undef
   groups.map(rowNamedBy).findLast(Boolean)?.toUpperCase()
 
 /** A group called `B` or `12` may be a section or a row. Renames such groups to `row B` if each one's seats form a single row. */
-export function withRowGroups(seats: readonly SvgShape[], isOneRow: (seats: SvgShape[]) => boolean): SvgShape[] {
+export function withRowGroups(
+  seats: readonly SvgShape[],
+  isOneRow: (seats: SvgShape[]) => boolean,
+): SvgShape[] {
   const asRow = ({ groups }: SvgShape) => `row ${groups.at(-1) ?? ''}`
   const groups = groupsOf(seats, seat => seat.groups.join('\n'))
   const areRows = groups.every(group => rowNamedBy(asRow(group[0])) && isOneRow(group))

@@ -3,10 +3,10 @@ import { UnreadableFile } from '../../../files/unreadable'
 import type { Point } from '../../seating-blocks'
 import {
   checkSeatCount,
-  type PlanDraft,
   type DraftSeat,
   emptyDraft,
   groupsOf,
+  type PlanDraft,
   rowsOf,
   sectionsOf,
 } from '../draft'

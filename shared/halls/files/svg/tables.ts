@@ -9,7 +9,11 @@ export interface TableWithSeats {
 }
 
 /** Finds the large circles that have seats around them, and marks these seats. @param size the width of a seat */
-export function tablesOf(larger: readonly SvgShape[], seats: readonly DraftSeat[], size: number): TableWithSeats[] {
+export function tablesOf(
+  larger: readonly SvgShape[],
+  seats: readonly DraftSeat[],
+  size: number,
+): TableWithSeats[] {
   const nearby = new Nearby(6 * size, larger)
   const tableOf = (seat: DraftSeat) =>
     nearby

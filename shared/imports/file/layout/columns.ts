@@ -13,7 +13,10 @@ export const columnsOf = ({ match }: Matched, ...fields: ImportField[]): number[
   match.flatMap((field, n) => (field && fields.includes(field) ? n : []))
 
 /** A copy of a row with some cells replaced. */
-export function withCells({ cells, ...line }: SheetLine, changed: Iterable<readonly [number, string]>): SheetLine {
+export function withCells(
+  { cells, ...line }: SheetLine,
+  changed: Iterable<readonly [number, string]>,
+): SheetLine {
   const next = [...cells]
   for (const [n, cell] of changed) next[n] = cell
   return { ...line, cells: Array.from(next, cell => cell ?? '') }

@@ -9,8 +9,9 @@ function inYearUpTo(first: string, last: string): string {
   const end = dayIn(last, 'day-first') ?? ''
   const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
   return (
-    years.flatMap(year => withYear(first, year) ?? []).find(date => (dayIn(date, 'day-first') ?? '') <= end) ??
-    first
+    years
+      .flatMap(year => withYear(first, year) ?? [])
+      .find(date => (dayIn(date, 'day-first') ?? '') <= end) ?? first
   )
 }
 

@@ -164,7 +164,9 @@ export function withDoubtsSettled(
   const { against, inFavour, question, field, cells: cellOf } = doubts[kind]
   // Codes and performances have no notes, and a performance's type is only a category.
   const isRead = (matched: string) =>
-    matched && matched !== 'type' && !(matched === 'notes' && (question === 'code-status' || kind === 'events'))
+    matched &&
+    matched !== 'type' &&
+    !(matched === 'notes' && (question === 'code-status' || kind === 'events'))
   const unread = table.match.flatMap((matched, n) => {
     if (isRead(matched)) return []
     const heading = table.headings[n] ?? ''

@@ -108,7 +108,8 @@ export function asPlainRows(
     withDepositsApart,
     withRefundsApart,
     withInstalmentsJoined,
-    current => (columnsOf(current, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(current, reading),
+    current =>
+      (columnsOf(current, 'price').length > 0 ? withPaymentsShared : withOrderSumsShared)(current, reading),
     withEachApart,
   ])
 }

@@ -50,7 +50,9 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   /** How many distinct ticket prices result if each total covers one of these groups of rows. */
   const pricesIf = (groups: readonly (readonly SheetLine[])[]) =>
     new Set(
-      groups.map(rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, count) => all + count)),
+      groups.map(
+        rows => (sumOf(rows, sumAt).minor ?? 0) / countsOf(rows).reduce((all, count) => all + count),
+      ),
     ).size
   const isLikely =
     orderSumHeadings.test(plain(table.headings[sumAt] ?? '')) ||

@@ -40,7 +40,10 @@ export function withPlainTimes(table: Matched): Matched {
       .replace(/^(9|1[01])[:.]\d\d$/, /^eve/i.test(table.headings[n] ?? '') ? '$&pm' : '$&')
   const rows = table.rows.map(row => {
     const times = columns.map(n => plainAt(row, n))
-    const [usual, ofDays] = [times.filter(time => /^\d/.test(time)), times.filter(time => /^\D+ \d/.test(time))]
+    const [usual, ofDays] = [
+      times.filter(time => /^\d/.test(time)),
+      times.filter(time => /^\D+ \d/.test(time)),
+    ]
     const isJoined = usual.length > 0 && ofDays.length > 0
     const cells = isJoined ? [[...usual, ...ofDays].join(' & ')] : times
     return withCells(

@@ -1,5 +1,5 @@
 import { flagIn } from '../cells'
-import { type ColumnSamples, isDay, type ColumnMapping, mostAre, plain, samplesOf } from '../column-looks'
+import { type ColumnMapping, type ColumnSamples, isDay, mostAre, plain, samplesOf } from '../column-looks'
 import type { ImportField } from '../fields'
 
 /** Handles the cases where a heading alone is misleading. Like every function in this folder, it mutates `match`. */
@@ -47,6 +47,7 @@ export function refineCustomers(table: ColumnSamples, match: ColumnMapping): voi
   }
   // A mailing list column means consent to post, unless the file has email addresses and no other newsletter column.
   const listAt = find(heading => /^(on)?mailinglist$/.test(heading))
-  const isByPost = !match.includes('email') || match.some((field, n) => field === 'newsletter' && n !== listAt)
+  const isByPost =
+    !match.includes('email') || match.some((field, n) => field === 'newsletter' && n !== listAt)
   if (listAt >= 0 && isByPost && match.includes('address') && !match.includes('post')) match[listAt] = 'post'
 }

@@ -1,8 +1,8 @@
 import { flagIn } from '../cells'
 import {
   beginsWithTime,
-  type ColumnSamples,
   type ColumnMapping,
+  type ColumnSamples,
   mostAre,
   plain,
   replacedBy,

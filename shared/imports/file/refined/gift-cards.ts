@@ -1,4 +1,13 @@
-import { type ColumnSamples, isDay, isSum, type ColumnMapping, mostAre, periodIn, plain, samplesOf } from '../column-looks'
+import {
+  type ColumnMapping,
+  type ColumnSamples,
+  isDay,
+  isSum,
+  mostAre,
+  periodIn,
+  plain,
+  samplesOf,
+} from '../column-looks'
 import { dayIn, isNamedDay, isPeriod, lastDayOf } from '../dates'
 import { headingsOf } from '../fields'
 

@@ -1,5 +1,13 @@
 import { inFigures, minorIn } from '../cells'
-import { type ColumnSamples, isSum, type ColumnMapping, mostAre, plain, samplesOf, wordsIn } from '../column-looks'
+import {
+  type ColumnMapping,
+  type ColumnSamples,
+  isSum,
+  mostAre,
+  plain,
+  samplesOf,
+  wordsIn,
+} from '../column-looks'
 import { headingsOf, paymentParts, sumHeadings } from '../fields'
 
 const isDiscount = (cell: string) => isSum(inFigures(cell).replace(/%?( off)?$/i, ''))
@@ -10,7 +18,12 @@ export function refineDue(table: ColumnSamples, match: ColumnMapping): void {
   const paidAt = match.findIndex(field => field === 'isPaid' || field === 'paidSum')
   const minorOf = (cell = '') => minorIn(cell, 'EUR') ?? 0
   const coversPayments = table.rows.every(({ cells }) => minorOf(cells[at]) >= minorOf(cells[paidAt]))
-  if (at >= 0 && at < paidAt && coversPayments && !match.some(field => field === 'price' || field === 'total'))
+  if (
+    at >= 0 &&
+    at < paidAt &&
+    coversPayments &&
+    !match.some(field => field === 'price' || field === 'total')
+  )
     match[at] = 'total'
 }
 
@@ -35,7 +48,11 @@ export function refineDiscounted(table: ColumnSamples, match: ColumnMapping): vo
  * If there is a commission column, an amount may be what the agency passes on. That is ruled out if a row with commission
  * shows the full price as its amount.
  */
-export function isNetOfCommission({ headings, rows }: ColumnSamples, match: ColumnMapping, sumAt: number): boolean {
+export function isNetOfCommission(
+  { headings, rows }: ColumnSamples,
+  match: ColumnMapping,
+  sumAt: number,
+): boolean {
   const [priceAt, commissionAt] = [
     match.indexOf('price'),
     headings.findIndex(heading => /commission|provision/.test(plain(heading))),
@@ -63,7 +80,9 @@ export function preferPricePaid(table: ColumnSamples, match: ColumnMapping): voi
   const at = match.findIndex((field, n) => field === 'price' && !isPaid(n))
   const isBeside = (n: number) => table.rows.every(({ cells }) => cells[at] || !cells[n])
   const isLower = (n: number) => {
-    const pairs = table.rows.map(({ cells }) => [n, at].map(column => minorIn(cells[column] ?? '', 'EUR') ?? NaN))
+    const pairs = table.rows.map(({ cells }) =>
+      [n, at].map(column => minorIn(cells[column] ?? '', 'EUR') ?? NaN),
+    )
     return (
       pairs.some(([paid = 0, face = 0]) => paid < face) && !pairs.some(([paid = 0, face = 0]) => paid > face)
     )

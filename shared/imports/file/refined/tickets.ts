@@ -1,13 +1,13 @@
 import { flagIn, minorIn } from '../cells'
 import {
   areCounts,
+  type ColumnMapping,
   type ColumnSamples,
   isClock,
   isDay,
   isMoney,
   isSalutation,
   isSum,
-  type ColumnMapping,
   plain,
   sampleRows,
   samplesOf,
@@ -47,7 +47,8 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
   const isPurchasers = (n: number) => /^(purchaser|buyer|kaufer)/.test(headings[n] ?? '')
   for (const [n, field] of match.entries()) {
     const samples = samplesOf(table, n)
-    const isSecond = !isPurchasers(n) && match.some((candidate, at) => candidate === field && isPurchasers(at))
+    const isSecond =
+      !isPurchasers(n) && match.some((candidate, at) => candidate === field && isPurchasers(at))
     // pretix puts the performance name under `Date`, and part of the address under `State`.
     if (
       field === 'start' &&

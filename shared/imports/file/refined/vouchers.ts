@@ -1,4 +1,4 @@
-import { type ColumnSamples, type ColumnMapping, mostAre, samplesOf } from '../column-looks'
+import { type ColumnMapping, type ColumnSamples, mostAre, samplesOf } from '../column-looks'
 
 /** If another column holds the discount value, `Offer` is the discount's name. */
 export function refineVouchers(table: ColumnSamples, match: ColumnMapping): void {

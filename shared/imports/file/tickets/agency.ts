@@ -1,4 +1,4 @@
-import { type ImportEntry, halfDayMs } from '../../entries'
+import { halfDayMs, type ImportEntry } from '../../entries'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
 
@@ -6,7 +6,8 @@ type AgencySaleEntry = ImportEntry<'tickets'>
 
 export function agencyOf(reading: Reading, { agencies }: Meant): AgencySaleEntry['agency'] {
   const { performances } = reading.venue
-  if (!performances.some(performance => performance.agencies.length > 0) && !reading.isAnswered('seller')) return undefined
+  if (!performances.some(performance => performance.agencies.length > 0) && !reading.isAnswered('seller'))
+    return undefined
   const all = () => [...new Set(performances.flatMap(performance => performance.agencies))]
   const { answer, labels, isOpen } = reading.askAbout('seller', '', {
     named: () => all().map(name => [`agency:${name}`, name]),
@@ -18,7 +19,11 @@ export function agencyOf(reading: Reading, { agencies }: Meant): AgencySaleEntry
 }
 
 /** Clears the "final" flag on rows where it does not apply. A list is not final while any customer on it has no ticket. */
-export function settleFinal(entries: readonly AgencySaleEntry[], reading: Reading, hasRejected: boolean): void {
+export function settleFinal(
+  entries: readonly AgencySaleEntry[],
+  reading: Reading,
+  hasRejected: boolean,
+): void {
   const { performances, nowMs } = reading.venue
   const listed = new Set(entries.flatMap(entry => (entry.agency?.isFinal ? [entry.performance] : [])))
   const [, ...later] = performances
@@ -26,5 +31,6 @@ export function settleFinal(entries: readonly AgencySaleEntry[], reading: Readin
     .sort((one, other) => one.start.localeCompare(other.start))
   const awaited = later.length > 0 && reading.ask('final-for', '') === 'next' ? later : []
   for (const { agency, performance } of entries)
-    if (agency && (hasRejected || awaited.some(event => event.eventId === performance))) agency.isFinal = false
+    if (agency && (hasRejected || awaited.some(event => event.eventId === performance)))
+      agency.isFinal = false
 }

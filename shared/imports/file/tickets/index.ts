@@ -1,7 +1,7 @@
 import type { ImportEntry } from '../../entries'
 import { minorIn } from '../cells'
 import { Rejection } from '../rejection'
-import type { RowReader, Row } from '../row'
+import type { Row, RowReader } from '../row'
 import { settleFinal } from './agency'
 import { nameIn } from './notices'
 import { finishedOrder, orderFinder } from './orders'

@@ -13,7 +13,8 @@ export function performanceOf({ performance }: Pick<NamedSaleEntry, 'performance
     const layout = venue.layouts.find(({ plan }) => plan.hallId === hallId && plan.layoutId === layoutId)
     return { ...performance, areas: layout?.areas ?? [] }
   }
-  const known = byId.get(venue) ?? new Map(venue.performances.map(performance => [performance.eventId, performance]))
+  const known =
+    byId.get(venue) ?? new Map(venue.performances.map(performance => [performance.eventId, performance]))
   byId.set(venue, known)
   return known.get(performance) ?? { name: performance, start: new Date(0).toISOString(), areas: [] }
 }

@@ -27,7 +27,12 @@ it('does not group rows without a name, and keeps their telephone numbers', () =
   const rows = ['F1-2,,07700 900401', 'F3,,07700 900402', 'F4,,', 'F5,Ann Lee,']
   const { entries } = read(['Salt Road', 'Seats,Name,Phone,Total', ...rows.map(row => `${row},20`)])
   expect(new Set(entries.map(entry => entry.order.key)).size).toBe(4)
-  expect(entries.map(entry => entry.order.notes)).toEqual(['07700 900401', '07700 900402', undefined, undefined])
+  expect(entries.map(entry => entry.order.notes)).toEqual([
+    '07700 900401',
+    '07700 900402',
+    undefined,
+    undefined,
+  ])
 })
 
 it('attaches an unpaid row’s note only to its reservation, and notes a refunded amount', () => {
@@ -50,10 +55,13 @@ it('keeps a buyer’s organisation and second number in the customer notes, sepa
   ])
 })
 
-it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])('gives each ticket its own barcode from %s', cell => {
-  const { entries } = read(['Salt Road', 'Order,Seats,Barcode', `K1,F1-3,${cell}`])
-  expect(entries[0]?.tickets.map(ticket => ticket.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
-})
+it.each(['HB200011/HB200012/HB200013', 'HB200011-HB200013'])(
+  'gives each ticket its own barcode from %s',
+  cell => {
+    const { entries } = read(['Salt Road', 'Order,Seats,Barcode', `K1,F1-3,${cell}`])
+    expect(entries[0]?.tickets.map(ticket => ticket.code)).toEqual(['HB200011', 'HB200012', 'HB200013'])
+  },
+)
 
 it.each(['Stalls A1-F12', 'Stalls F9 (was F12)'])('does not reduce “%s” to its last seat', cell => {
   expect(read(['Order,Event,Seats,Total', `K1,Salt Road,${cell},540`]).reasons).toEqual(['2 no-seat'])

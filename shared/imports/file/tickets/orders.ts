@@ -2,7 +2,7 @@ import { joined } from '../../../base/folded'
 import { localAt } from '../../../base/local-time'
 import { nationalNumber } from '../../../base/national-number'
 import { personKey } from '../../../customers/surname'
-import { type ImportEntry, halfDayMs } from '../../entries'
+import { halfDayMs, type ImportEntry } from '../../entries'
 import { isSpoiled } from '../cells'
 import { customerIn, nameIn } from '../read-customers'
 import type { Reading } from '../reading'
@@ -44,7 +44,11 @@ export const isSoldAhead = (row: Row<'tickets'>, { venue }: Reading): boolean =>
   Date.parse(row.soldAt() ?? '') >= venue.nowMs + halfDayMs
 
 /** When a row was sold, if that was on a different day from the order's first row. */
-export function otherDayOf(row: Row<'tickets'>, order: SaleToGroup['order'], reading: Reading): string | undefined {
+export function otherDayOf(
+  row: Row<'tickets'>,
+  order: SaleToGroup['order'],
+  reading: Reading,
+): string | undefined {
   const { venue } = reading
   const at = isSoldAhead(row, reading) ? undefined : row.soldAt()
   const dayOf = (instant: string) => localAt(Date.parse(instant), venue.timeZone).slice(0, 10)

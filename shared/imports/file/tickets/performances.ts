@@ -75,21 +75,29 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
   function search(row: Row<'tickets'>, said: string): () => Meant | undefined {
     const [oldId, cell, written] = [row.text('eventId'), row.clock('start'), row.clock('time')]
     const name = row.text('event') ?? oldId
-    const days = performances.flatMap(performance => (!name || areAlike(performance.name, name) ? dayOf(performance.start) : []))
+    const days = performances.flatMap(performance =>
+      !name || areAlike(performance.name, name) ? dayOf(performance.start) : [],
+    )
     const day = cell && row.inYearOf(cell, days)
     if (day && withYear(day, 2000)) throw new Rejection('no-year', day)
     const time = written && timeIn(written)
     const start = row.instant(day, time || '12:00')
     const isTimed = Boolean(day && (time || hasTime(day)))
-    const startsOf = (performance: VenuePerformance) => [performance.start, performance.postponedFrom ?? performance.start]
-    const onDay = performances.filter(performance => !start || startsOf(performance).some(at => dayOf(at) === dayOf(start)))
+    const startsOf = (performance: VenuePerformance) => [
+      performance.start,
+      performance.postponedFrom ?? performance.start,
+    ]
+    const onDay = performances.filter(
+      performance => !start || startsOf(performance).some(at => dayOf(at) === dayOf(start)),
+    )
     const then = onDay.filter(performance =>
       isTimed
         ? startsOf(performance).some(at => minuteOf(at) === minuteOf(start ?? ''))
         : fitsWord(written, localAt(Date.parse(performance.start), timeZone)),
     )
     const namesItsStart = (performance: VenuePerformance) =>
-      start && (isTimed ? minuteOf(performance.start) === minuteOf(start) : dayOf(performance.start) === dayOf(start))
+      start &&
+      (isTimed ? minuteOf(performance.start) === minuteOf(start) : dayOf(performance.start) === dayOf(start))
     const meantAs = (performance: VenuePerformance): Meant => ({
       ...performance,
       is: performance.eventId,
@@ -130,7 +138,10 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       return made ?? untimed
     }
     // For an upcoming show, a past date may be the date of sale.
-    if (untimed && !performances.some(performance => isNamed(performance) && Date.parse(performance.start) > nowMs))
+    if (
+      untimed &&
+      !performances.some(performance => isNamed(performance) && Date.parse(performance.start) > nowMs)
+    )
       return () => (reading.ask('history', dated(untimed, timeZone)) === 'make' ? make() : undefined)
     const awayMs = (performance: VenuePerformance) =>
       Math.abs(Date.parse(performance.start) - (start ? Date.parse(start) : nowMs))
@@ -143,7 +154,10 @@ export function performanceFinder(reading: Reading): (row: Row<'tickets'>) => Me
       about: said,
       own: (made ?? untimed) ? undefined : ['none'],
       named: () =>
-        offered.map((performance): [string, string] => [performance.eventId, `${dated(performance, timeZone)}, ${performance.location}`]),
+        offered.map((performance): [string, string] => [
+          performance.eventId,
+          `${dated(performance, timeZone)}, ${performance.location}`,
+        ]),
       usual: isOtherThing
         ? undefined
         : likely && !other

@@ -1,5 +1,5 @@
 import { folded, joined } from '../../../base/folded'
-import { type ImportEntry, floorId } from '../../entries'
+import { floorId, type ImportEntry } from '../../entries'
 import type { VenueArea } from '../../venue-terms'
 import type { Reading } from '../reading'
 import type { Meant } from './performances'
@@ -51,7 +51,10 @@ export function standingNamed(areas: readonly VenueArea[], ...texts: string[]): 
   const [{ own: named } = { own: undefined }] = areas
     .filter(({ sectionId }) => !sectionId)
     .flatMap(area =>
-      [area.name, ...(area.ticketNames ?? [])].map(name => ({ own: area, name: joined(name.split(' · ')[0] ?? '') })),
+      [area.name, ...(area.ticketNames ?? [])].map(name => ({
+        own: area,
+        name: joined(name.split(' · ')[0] ?? ''),
+      })),
     )
     .filter(
       ({ name }) =>

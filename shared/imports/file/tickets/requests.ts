@@ -12,7 +12,8 @@ const saysNothing =
 export const requestIn = (row: Row<'tickets'>, areas: readonly VenueArea[]): string =>
   [...row.headed('row'), ...row.headed('seat')]
     .filter(
-      ({ cell }) => !saysNothing.test(joined(cell)) && areas.every(area => joined(area.name) !== joined(cell)),
+      ({ cell }) =>
+        !saysNothing.test(joined(cell)) && areas.every(area => joined(area.name) !== joined(cell)),
     )
     .map(({ heading, cell }) => `${heading}: ${cell}`)
     .join(', ')

@@ -7,18 +7,24 @@ import { Rejection } from '../rejection'
 type ReversibleSale = ImportEntry<'tickets'>
 type ReversibleTicket = ReversibleSale['tickets'][number]
 
-const isOn = (one: ReversibleTicket, other: ReversibleTicket) => one.areaId === other.areaId && one.slot === other.slot
+const isOn = (one: ReversibleTicket, other: ReversibleTicket) =>
+  one.areaId === other.areaId && one.slot === other.slot
 
 /**
  * Finds the tickets in a sale that a return refers to: by barcode, then by seat, and otherwise the last ones, since those
  * have no barcode. Returns undefined unless all are found.
  */
-function meantOf(sale: ReversibleSale, returned: readonly ReversibleTicket[]): ReversibleTicket[] | undefined {
+function meantOf(
+  sale: ReversibleSale,
+  returned: readonly ReversibleTicket[],
+): ReversibleTicket[] | undefined {
   const left = [...sale.tickets]
   const found = returned.flatMap(ticket => {
-    const isOwnCode = (candidate: ReversibleTicket) => ticket.code !== undefined && candidate.code === ticket.code
+    const isOwnCode = (candidate: ReversibleTicket) =>
+      ticket.code !== undefined && candidate.code === ticket.code
     const fits = (candidate: ReversibleTicket) =>
-      isOn(candidate, ticket) && (candidate.slot !== undefined || !ticket.code || !candidate.code || candidate.isCodeShared)
+      isOn(candidate, ticket) &&
+      (candidate.slot !== undefined || !ticket.code || !candidate.code || candidate.isCodeShared)
     const at = [
       left.findIndex(candidate => isOwnCode(candidate) && !candidate.isCodeShared),
       left.findLastIndex(candidate => fits(candidate) && candidate.priceName === ticket.priceName),
@@ -30,7 +36,11 @@ function meantOf(sale: ReversibleSale, returned: readonly ReversibleTicket[]): R
 }
 
 /** The remaining tickets keep the party's barcode. @returns the removed tickets */
-function takeFrom(sale: ReversibleSale, gone: ReversibleTicket[], refund: ReversibleSale): ReversibleTicket[] {
+function takeFrom(
+  sale: ReversibleSale,
+  gone: ReversibleTicket[],
+  refund: ReversibleSale,
+): ReversibleTicket[] {
   const left = sale.tickets.filter(ticket => !gone.includes(ticket))
   const shares = pricesLeft(refund, gone, left)
   const { code, isCodeShared } = gone.find(ticket => ticket.isCodeShared) ?? {}
@@ -39,7 +49,9 @@ function takeFrom(sale: ReversibleSale, gone: ReversibleTicket[], refund: Revers
     priceMinor: shares[n] ?? ticket.priceMinor,
     ...(n === 0 && code && { code, isCodeShared, partyCode: undefined }),
   }))
-  return gone.map(ticket => (ticket.isCodeShared ? { ...ticket, code: undefined, isCodeShared: undefined } : ticket))
+  return gone.map(ticket =>
+    ticket.isCodeShared ? { ...ticket, code: undefined, isCodeShared: undefined } : ticket,
+  )
 }
 
 /** A row that returns tickets. */
@@ -60,7 +72,11 @@ function settle({ entry, name }: Return, sales: readonly ReversibleSale[], readi
     const isOfTickets = sale.order.key === entry.order.key && refundsOtherSum(entry, gone)
     return isSameSum || isOfTickets ? { sale, gone, isSameSum } : []
   })
-  const { sale, gone = [], isSameSum } = found.findLast(candidate => candidate.isSameSum) ?? found.at(-1) ?? {}
+  const {
+    sale,
+    gone = [],
+    isSameSum,
+  } = found.findLast(candidate => candidate.isSameSum) ?? found.at(-1) ?? {}
   if (!sale) return false
   if (!isSameSum) reading.ask('other-refund', name)
   if (gone.length < sale.tickets.length)

@@ -180,7 +180,9 @@ export function saleReader(
     const party = row
       .party()
       .filter(group => group.priceName && !/^(tickets?|seats?|karten?)$/i.test(group.priceName))
-    const names = party.flatMap(group => Array<string>(Math.min(group.count, sale.tickets)).fill(group.priceName))
+    const names = party.flatMap(group =>
+      Array<string>(Math.min(group.count, sale.tickets)).fill(group.priceName),
+    )
     const inAreas =
       isOnPlan || row.text('area') ? [] : names.map(name => standingNamed(meant.areas, name)?.areaId)
     const anywhere =
@@ -266,6 +268,7 @@ export function saleReader(
 /** Decides the status of a booking that is still unpaid after its performance. */
 function afterwards(reading: Reading, example: string, hasDeposit: boolean): ParsedSale['state'] {
   return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
-    reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit }).answer as ImportAnswerTo<'unpaid-past'>
+    reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit })
+      .answer as ImportAnswerTo<'unpaid-past'>
   ]
 }

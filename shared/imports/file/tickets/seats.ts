@@ -177,7 +177,8 @@ export function seatCount(row: Row<'tickets'>): number {
   }
 }
 
-export const seatText = ({ area, row, seat }: SeatDescription): string => [area, row, seat].filter(Boolean).join(' ')
+export const seatText = ({ area, row, seat }: SeatDescription): string =>
+  [area, row, seat].filter(Boolean).join(' ')
 
 const indexed = new WeakMap<readonly VenueRow[], Map<string, number>>()
 
@@ -199,7 +200,11 @@ function slotsOf({ sections }: VenueTerms, { sectionId = '' }: VenueArea): Map<s
 }
 
 /** The matching seats in these areas, ignoring the area given in the file. */
-export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row, seat }: SeatDescription): ImportedSeat[] {
+export function seatsLike(
+  venue: VenueTerms,
+  areas: readonly VenueArea[],
+  { row, seat }: SeatDescription,
+): ImportedSeat[] {
   const key = `${labelKey(row)} ${labelKey(seat)}`
   return areas.flatMap(area => {
     const slot = slotsOf(venue, area).get(key)
@@ -211,7 +216,11 @@ export function seatsLike(venue: VenueTerms, areas: readonly VenueArea[], { row,
 export const rowKey = ({ areaId }: VenueArea, { label }: VenueRow): string => `${areaId}/${labelKey(label)}`
 
 /** Finds a seat on a plan, and asks if its area or row is unknown. @returns no seat if any available seat will do */
-function seatOnPlan(reading: Reading, all: readonly VenueArea[], said: SeatDescription): Partial<ImportedSeat> {
+function seatOnPlan(
+  reading: Reading,
+  all: readonly VenueArea[],
+  said: SeatDescription,
+): Partial<ImportedSeat> {
   const { venue } = reading
   const seated = all.filter(({ sectionId }) => sectionId)
   for (const area of said.seatId ? seated : []) {

@@ -271,7 +271,8 @@ export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => nu
     !row.all('status').some(cell => saysPaid.test(joined(cell)))
   ) {
     const isInDoubt = paid === undefined || namesPaidPrice(row.text('priceName') ?? '') || row.has('people')
-    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt }).answer as ImportedSaleState
+    return reading.askAbout('unticked', example, { about: '0', usual: 'paid', isInDoubt })
+      .answer as ImportedSaleState
   }
   // If a deposit was taken and nothing is outstanding, the balance has since been paid.
   const isPaidUp = outstanding === 0 && isDeposit

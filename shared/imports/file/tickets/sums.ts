@@ -49,7 +49,12 @@ function discountOf(
 }
 
 /** The possible deductions from a row's prices: none, the discount once, or the discount per ticket. */
-function discountsSaid(row: TicketAmountRow, priceMinor: number, tickets: number, currency: string): number[] {
+function discountsSaid(
+  row: TicketAmountRow,
+  priceMinor: number,
+  tickets: number,
+  currency: string,
+): number[] {
   const cell = withoutMinus(discountIn(row))
   const share = cell.endsWith('%') ? Math.round((priceMinor * Number.parseFloat(cell)) / 100) : undefined
   const minor = share ?? minorIn(cell, currency) ?? 0

@@ -142,9 +142,9 @@ it('turns an unpaid row into a reservation, asks about a part payment, and reads
   ]
   expect(read(lines).asked['part-paid']).toBe('open')
   const { entries } = read(lines, { 'part-paid': 'unpaid' })
-  expect(entries.map(entry => `${entry.order.number} ${entry.state} ${entry.tickets[0]?.priceMinor}`).sort()).toEqual(
-    ['A paid 1250', 'B unpaid 1250', 'C unpaid 1250', 'D cancelled 1250'],
-  )
+  expect(
+    entries.map(entry => `${entry.order.number} ${entry.state} ${entry.tickets[0]?.priceMinor}`).sort(),
+  ).toEqual(['A paid 1250', 'B unpaid 1250', 'C unpaid 1250', 'D cancelled 1250'])
 })
 
 it('treats a negative row as a refund, including of an earlier row', () => {
@@ -337,7 +337,9 @@ it('excludes a booking fee from ticket prices, however many tickets the row has'
     '1,Gala,F1-2,20,1.50,41.50',
     '2,Gala,F3,20,1.50,21.50',
   ])
-  expect(entries.flatMap(({ tickets }) => tickets.map(ticket => ticket.priceMinor))).toEqual([20_00, 20_00, 20_00])
+  expect(entries.flatMap(({ tickets }) => tickets.map(ticket => ticket.priceMinor))).toEqual([
+    20_00, 20_00, 20_00,
+  ])
 })
 
 it('recognises a door list as a ticket list', () => {

@@ -169,7 +169,8 @@ export const finding: Catalogue['messages']['finding'] = {
   tenderedTooLittle: (tendered, amount) => `${tendered} gegeben für ${amount}`,
   waitsForNoCard: 'ist in Zahlung, wartet aber auf keine Karte',
   mayBeCharged: (status, amount) => `ist ${status}, doch ${amount} könnten belastet werden`,
-  otherCurrency: (currency, eventId, ofEvent) => `lautet auf ${currency}, die Veranstaltung ${eventId} auf ${ofEvent}`,
+  otherCurrency: (currency, eventId, ofEvent) =>
+    `lautet auf ${currency}, die Veranstaltung ${eventId} auf ${ofEvent}`,
   orderNumberWrong: (number, till) => `„${number}“ ist keine Nummer der Kasse ${till}`,
   invoiceNumberWrong: (number, till) => `„${number}“ ist keine Rechnungsnummer der Kasse ${till}`,
   invoiceEnds: (end, invoice) => `endet ${end} und steht auf Rechnung ${invoice}`,

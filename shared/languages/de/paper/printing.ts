@@ -1,4 +1,4 @@
-import type { PrintJobStatus, PrinterView } from '../../../paper/contract'
+import type { PrinterView, PrintJobStatus } from '../../../paper/contract'
 import type { Catalogue } from '../..'
 import { count, counted, isOne, listOf, tickets } from '../format'
 

@@ -21,7 +21,8 @@ export const computersText = {
     third: 'For automatic failover, invite a third computer. A small one without a screen is enough.',
     two: 'Both must stay on until a third joins. If you are not adding a third, select one below and press “Make primary”.',
     votes: 'For automatic failover, make three computers voting nodes.',
-    switchOn: (names: ComputerNames) => `Switch on ${listOf(names)}, or replace any computer that has failed.`,
+    switchOn: (names: ComputerNames) =>
+      `Switch on ${listOf(names)}, or replace any computer that has failed.`,
     spare: (silent: string, spare: string) =>
       `Switch on ${silent}, or select it below and press “Stop storing data” so that ${spare} takes its place.`,
     fire: 'A fire could destroy all three, so keep a backup off site.',

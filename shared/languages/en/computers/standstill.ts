@@ -25,7 +25,8 @@ export const standstillText = {
   clone: 'This computer’s disk is a copy of another computer’s.',
   needsCode: 'Ask an admin to create a new invitation code on another computer.',
   enterCode: 'Enter a code…',
-  broken: (names: StandstillNames) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} broken or missing…`,
+  broken: (names: StandstillNames) =>
+    `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} broken or missing…`,
   stuck: 'A computer is broken or missing…',
   title: 'Get sales running again',
   back: 'Back',
@@ -42,7 +43,8 @@ export const standstillText = {
         : `Check in person that ${listOf(names)} are switched off and their network cables are unplugged.`,
     twice: (names: StandstillNames) =>
       `If ${isOne(names.length) ? 'it is' : 'they are'} still running, seats will be sold twice.`,
-    has: (until: OptionalTime) => `This computer has all data up to ${until ?? 'its last contact with the others'}.`,
+    has: (until: OptionalTime) =>
+      `This computer has all data up to ${until ?? 'its last contact with the others'}.`,
     missing: (names: StandstillNames) =>
       `Any later sales saved only on ${listOf(names)} will be missing until ${isOne(names.length) ? `${listOf(names)} is` : 'they are'} reconnected.`,
     go: (names: StandstillNames) => `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} off – fail over`,

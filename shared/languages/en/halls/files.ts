@@ -8,7 +8,10 @@ import { planText } from './plan'
 
 /** `ask` takes the number of items affected and the value in question. */
 type PlanQuestionTexts = {
-  [Id in PlanQuestionId]: { ask(n: number, about?: string): string; answers: Record<PlanAnswerTo<Id>, string> }
+  [Id in PlanQuestionId]: {
+    ask(n: number, about?: string): string
+    answers: Record<PlanAnswerTo<Id>, string>
+  }
 }
 
 const rows = (n: number) => counted(n, 'row')

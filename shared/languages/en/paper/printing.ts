@@ -1,4 +1,4 @@
-import type { PrintJobStatus, PrinterView } from '../../../paper/contract'
+import type { PrinterView, PrintJobStatus } from '../../../paper/contract'
 import { count, counted, isOne, listOf } from '../format'
 
 type PrintedDocumentName = 'tickets' | 'receipt' | 'reservation' | 'invoice'
@@ -81,7 +81,10 @@ export const printingText = {
   },
   problem: (state: PrinterView['state']): string | undefined => problems[state],
   /** @param advice replaces the default message for the job's problem */
-  detail: ({ state, problem, sent, printed, drawerPaper }: PrintJobStatus, advice?: string): string | undefined => {
+  detail: (
+    { state, problem, sent, printed, drawerPaper }: PrintJobStatus,
+    advice?: string,
+  ): string | undefined => {
     const why = state === 'printed' || !problem ? undefined : (advice ?? problems[problem])
     if (state !== 'unsure') return why
     const check = drawerPaper

@@ -2,7 +2,7 @@ import { exampleFolder } from '../../../base/paths'
 import type { ClusterTask } from '../../../cluster/contract'
 import type { clusterRefusals } from '../../../cluster/refusals'
 import type { RefusalData } from '../../../contract/refusals'
-import type { Sentence, RefusalTexts } from '../../sentence'
+import type { RefusalTexts, Sentence } from '../../sentence'
 import { isOne } from '../format'
 
 const unusableInvitation: Record<RefusalData<'INVITATION_UNUSABLE'>['reason'], Sentence> = {

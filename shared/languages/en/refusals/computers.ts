@@ -1,5 +1,5 @@
 import type { ComputersReason, computersRefusals } from '../../../computers/refusals'
-import type { Sentence, RefusalTexts } from '../../sentence'
+import type { RefusalTexts, Sentence } from '../../sentence'
 
 const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
   'not-shared': {

@@ -1,5 +1,5 @@
 import type { SeasonReason, seasonRefusals } from '../../../seasons/refusals'
-import type { Sentence, RefusalTexts } from '../../sentence'
+import type { RefusalTexts, Sentence } from '../../sentence'
 
 const reasons: Record<SeasonReason, (name: string) => Sentence> = {
   closed: () => ({

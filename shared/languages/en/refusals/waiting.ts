@@ -1,5 +1,5 @@
 import type { WaitingReason, waitingRefusals } from '../../../waiting/refusals'
-import type { Sentence, RefusalTexts } from '../../sentence'
+import type { RefusalTexts, Sentence } from '../../sentence'
 
 const reasons: Record<WaitingReason, Sentence> = {
   listed: {

@@ -197,60 +197,57 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows cannot ru
 })
 
 // apt-get and dpkg-deb are stubs too. They record their calls, and the "packages" are tar archives.
-describe.skipIf(process.platform !== 'linux')(
-  'using the distribution’s package (Linux only)',
-  () => {
-    const calls = () => readFileSync(join(folder, 'calls'), 'utf8')
-    let path: string
+describe.skipIf(process.platform !== 'linux')('using the distribution’s package (Linux only)', () => {
+  const calls = () => readFileSync(join(folder, 'calls'), 'utf8')
+  let path: string
 
-    function writeTools(
-      versionFor: { sid?: string; own: string },
-      indexTargets = 'echo "Debian $VERSION_CODENAME mirror:/debian/"',
-    ) {
-      const tools = join(folder, 'tools')
-      for (const [suite, version] of Object.entries(versionFor)) {
-        writeEtcd(join(folder, suite, 'usr', 'bin', 'etcd'), version)
-      }
-      writeScript(
-        join(tools, 'apt-get'),
-        '. /etc/os-release',
-        `echo "apt-get $*" >> '${folder}/calls'`,
-        'case "$*" in',
-        `  indextargets*) ${indexTargets} ;;`,
-        `  *--print-uris*) echo "'printed:/debian/dists/$VERSION_CODENAME/InRelease' name 0" ;;`,
-        `  *sourcelist*download*) tar -cf etcd-server_1_all.deb -C '${folder}/sid' usr ;;`,
-        `  *download*) tar -cf etcd-server_1_all.deb -C '${folder}/own' usr ;;`,
-        // Record the source list before the draft folder is deleted.
-        `  *update*) for word in $*; do case $word in Dir::Etc::sourcelist=*) cat "\${word#*=}" >> '${folder}/calls' ;; esac; done ;;`,
-        'esac',
-      )
-      writeScript(join(tools, 'dpkg-deb'), 'case $1 in --extract) mkdir "$3" && tar -xf "$2" -C "$3" ;; esac')
-      path = `${tools}:/usr/bin:/bin`
+  function writeTools(
+    versionFor: { sid?: string; own: string },
+    indexTargets = 'echo "Debian $VERSION_CODENAME mirror:/debian/"',
+  ) {
+    const tools = join(folder, 'tools')
+    for (const [suite, version] of Object.entries(versionFor)) {
+      writeEtcd(join(folder, suite, 'usr', 'bin', 'etcd'), version)
     }
+    writeScript(
+      join(tools, 'apt-get'),
+      '. /etc/os-release',
+      `echo "apt-get $*" >> '${folder}/calls'`,
+      'case "$*" in',
+      `  indextargets*) ${indexTargets} ;;`,
+      `  *--print-uris*) echo "'printed:/debian/dists/$VERSION_CODENAME/InRelease' name 0" ;;`,
+      `  *sourcelist*download*) tar -cf etcd-server_1_all.deb -C '${folder}/sid' usr ;;`,
+      `  *download*) tar -cf etcd-server_1_all.deb -C '${folder}/own' usr ;;`,
+      // Record the source list before the draft folder is deleted.
+      `  *update*) for word in $*; do case $word in Dir::Etc::sourcelist=*) cat "\${word#*=}" >> '${folder}/calls' ;; esac; done ;;`,
+      'esac',
+    )
+    writeScript(join(tools, 'dpkg-deb'), 'case $1 in --extract) mkdir "$3" && tar -xf "$2" -C "$3" ;; esac')
+    path = `${tools}:/usr/bin:/bin`
+  }
 
-    const obtainPackaged = () => obtain({ PATH: path })
+  const obtainPackaged = () => obtain({ PATH: path })
 
-    it('unpacks the sid package from this machine’s mirror, signed by Debian', async () => {
-      writeTools({ sid: '3.5.30', own: '3.4.23' })
-      expect(await obtainPackaged()).toMatchObject({
-        path: join(cacheDir, 'etcd', '3.5.30', 'etcd'),
-        belowFloor: false,
-      })
-      expect(calls()).toContain(
-        'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] mirror:/debian/ sid main',
-      )
-      expect(kept()).toEqual(['3.5.30'])
+  it('unpacks the sid package from this machine’s mirror, signed by Debian', async () => {
+    writeTools({ sid: '3.5.30', own: '3.4.23' })
+    expect(await obtainPackaged()).toMatchObject({
+      path: join(cacheDir, 'etcd', '3.5.30', 'etcd'),
+      belowFloor: false,
     })
+    expect(calls()).toContain(
+      'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] mirror:/debian/ sid main',
+    )
+    expect(kept()).toEqual(['3.5.30'])
+  })
 
-    it('reads the mirror from the configuration if the lists were deleted', async () => {
-      writeTools({ sid: '3.5.30', own: '3.4.23' }, 'true')
-      expect(await obtainPackaged()).toMatchObject({ version: '3.5.30' })
-      expect(calls()).toContain('printed:/debian/ sid main')
-    })
+  it('reads the mirror from the configuration if the lists were deleted', async () => {
+    writeTools({ sid: '3.5.30', own: '3.4.23' }, 'true')
+    expect(await obtainPackaged()).toMatchObject({ version: '3.5.30' })
+    expect(calls()).toContain('printed:/debian/ sid main')
+  })
 
-    it('falls back to the installed release’s package, with a warning, if sid’s is unavailable', async () => {
-      writeTools({ own: '3.4.23' })
-      expect(await obtainPackaged()).toMatchObject({ version: '3.4.23', belowFloor: true })
-    })
-  },
-)
+  it('falls back to the installed release’s package, with a warning, if sid’s is unavailable', async () => {
+    writeTools({ own: '3.4.23' })
+    expect(await obtainPackaged()).toMatchObject({ version: '3.4.23', belowFloor: true })
+  })
+})

@@ -14,7 +14,11 @@ export interface BinarySource {
 }
 
 /** The sources on this computer, the user's explicit choice first. */
-export function sourcesHere(environment: NodeJS.ProcessEnv, cache: CacheFolder, minor?: string): BinarySource[] {
+export function sourcesHere(
+  environment: NodeJS.ProcessEnv,
+  cache: CacheFolder,
+  minor?: string,
+): BinarySource[] {
   const named = environment.ETCD_BIN
   return [
     { name: 'ETCD_BIN', find: async () => (named ? await inspectEtcd(named) : undefined) },

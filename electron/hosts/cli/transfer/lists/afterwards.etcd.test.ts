@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { type ImportEntry, floorId } from '#shared/imports/entries'
+import { floorId, type ImportEntry } from '#shared/imports/entries'
 import { bringInParts } from '#shared/imports/in-parts'
 import { auditKeyspace } from '../../../../checks/audit/audit-keyspace'
 import { checkFigures } from '../../../../checks/report-check'

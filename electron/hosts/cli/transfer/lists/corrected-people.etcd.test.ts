@@ -64,7 +64,9 @@ it('puts an address that belongs to someone else in the notes of a customer with
   await venue.imported('a.csv', [headings, '1,Tom Varga,home@example.org', '2,Ida Varga,'])
   const later = [headings, '1,Tom Varga,', '2,Ida Varga,home@example.org']
   expect(await venue.imported('b.csv', later)).toMatchObject({ written: 1 })
-  expect((await broughtOf(venue, keyspace.user)).find(customer => customer.name === 'Ida Varga')).toMatchObject({
+  expect(
+    (await broughtOf(venue, keyspace.user)).find(customer => customer.name === 'Ida Varga'),
+  ).toMatchObject({
     notes: 'home@example.org',
   })
   expect(await venue.imported('c.csv', later)).toMatchObject({ written: 0 })

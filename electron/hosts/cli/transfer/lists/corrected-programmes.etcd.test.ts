@@ -57,7 +57,9 @@ it('applies an extra price to its own section only, or as a discount on every se
   const [{ eventId = '' } = {}] = await broughtOf(venue, keyspace.event)
   const types = await allUnder(venue.foyer.keys, keyspace.ticketType.prefix(`${eventId}`))
   expect(
-    types.map(kv => keyspace.ticketType.read(kv).prices.map(price => `${price.priceType} ${price.priceMinor}`)),
+    types.map(kv =>
+      keyspace.ticketType.read(kv).prices.map(price => `${price.priceType} ${price.priceMinor}`),
+    ),
   ).toEqual([
     ['adult 2000', 'child 1200', 'concession 1800'],
     ['adult 1500', 'child 800', 'concession 1300'],

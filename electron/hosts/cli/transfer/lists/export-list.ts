@@ -21,7 +21,9 @@ export const exportList = (kind: ListKind | 'everything'): TransferKind['export'
     return withImports(invocation, async imports => {
       const { house: venue } = await imports.list({})
       const all = await Promise.all(
-        (kind === 'everything' ? kinds : [kind]).map(listKind => imports.all(commandActor(), { kind: listKind })),
+        (kind === 'everything' ? kinds : [kind]).map(listKind =>
+          imports.all(commandActor(), { kind: listKind }),
+        ),
       )
       const content =
         kind === 'everything' ? archiveOf(all, venue) : all.map(list => csvOf(list, venue)).join('')

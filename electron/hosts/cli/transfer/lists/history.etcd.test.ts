@@ -153,7 +153,8 @@ it('leaves an order with its customer if another list uses its number with a dif
 })
 
 it('removes an imported price type with the last performance that uses it, and keeps the venue’s own', async () => {
-  const listed = async () => (await venue.foyer.staff.events.lists({})).priceTypes.map(priceType => priceType.name)
+  const listed = async () =>
+    (await venue.foyer.staff.events.lists({})).priceTypes.map(priceType => priceType.name)
   const before = await listed()
   const programme = (name: string, day: string) =>
     venue.imported(`${name}.csv`, [

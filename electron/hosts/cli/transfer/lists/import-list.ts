@@ -7,7 +7,7 @@ import { writesAny } from '#shared/imports/fates'
 import { refusalIn } from '#shared/imports/file/as-read'
 import { kindOf } from '#shared/imports/file/columns'
 import { asPriced } from '#shared/imports/file/outcome'
-import { nameWithSheet, openTable, type ImportTable } from '#shared/imports/file/table'
+import { type ImportTable, nameWithSheet, openTable } from '#shared/imports/file/table'
 import { understand } from '#shared/imports/file/understand'
 import { bringInParts, noVerdicts } from '#shared/imports/in-parts'
 import { byReason } from '#shared/imports/staying'
@@ -171,7 +171,8 @@ async function takeBack(
     fileName === name || fileName.startsWith(`${name} (${sheet ? `${sheet})` : ''}`)
   const isIt = (await imports.list({})).imports.find(
     record =>
-      record.importId === name || (record.kind === kind && isOfFile(record.fileName) && record.state !== 'taken-back'),
+      record.importId === name ||
+      (record.kind === kind && isOfFile(record.fileName) && record.state !== 'taken-back'),
   )
   if (!isIt) throw new CommandFailure(`The venue has no import of ${name}, or it was taken back.`)
   const { stay, ...undone } = await imports.takeBack(commandActor(), {

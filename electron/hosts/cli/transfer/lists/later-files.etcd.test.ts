@@ -157,9 +157,16 @@ it('treats a free ticket as a comp, so that it stays free on another seat', asyn
     'Event,Start,Capacity,Price,Further price: Comp',
     'gig,2099-01-01 20:00,5,20,0',
   ])
-  const rows = ['Guest,0', 'Adult,0', 'Under 16,0', 'Adult,20'].map((price, n) => `K1,gala,1,${n + 1},${price}`)
+  const rows = ['Guest,0', 'Adult,0', 'Under 16,0', 'Adult,20'].map(
+    (price, n) => `K1,gala,1,${n + 1},${price}`,
+  )
   await venue.imported('a.csv', ['Order,Event,Row,Seat,Ticket type,Price', ...rows])
-  expect((await orderWith('K1')).lines.map(line => line.priceType)).toEqual(['comp', 'comp', 'child', 'adult'])
+  expect((await orderWith('K1')).lines.map(line => line.priceType)).toEqual([
+    'comp',
+    'comp',
+    'child',
+    'adult',
+  ])
 })
 
 it('undoes a change even if another ticket in the order has been admitted', async () => {

@@ -7,7 +7,7 @@ import { allUnder } from '../../../../cluster/etcd/all-under'
 import { put } from '../../../../cluster/etcd/txn'
 import { keyspace } from '../../../../data/keyspace'
 import { answerOf } from '../../../../tools/testing/cli'
-import { type TestFoyer, refusalOf } from '../../../../tools/testing/foyer'
+import { refusalOf, type TestFoyer } from '../../../../tools/testing/foyer'
 import { openHall } from '../../../../tools/testing/hall'
 import { type Importing, startImporting } from '../../../../tools/testing/importing'
 import { quietLog } from '../../../../tools/testing/log'
@@ -225,7 +225,12 @@ it('creates productions from a programme, sells them, and moves a date only whil
     written: 1,
     unchanged: 3,
   })
-  expect((await events()).map(event => event.start.slice(11, 16))).toEqual(['19:30', '19:30', '20:00', '18:00'])
+  expect((await events()).map(event => event.start.slice(11, 16))).toEqual([
+    '19:30',
+    '19:30',
+    '20:00',
+    '18:00',
+  ])
   await takenBack('q.csv')
   expect(await takenBack('p.csv')).toMatchObject({
     undone: 3,

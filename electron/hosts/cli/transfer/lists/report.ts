@@ -33,7 +33,15 @@ export interface ListImportOutcome {
   notes: string[]
 }
 
-export function reportOf({ understood, venue, verdicts, importId, isTrial, ok, notes }: ListImportOutcome): Imported {
+export function reportOf({
+  understood,
+  venue,
+  verdicts,
+  importId,
+  isTrial,
+  ok,
+  notes,
+}: ListImportOutcome): Imported {
   const { found, read } = understood
   const { fates } = verdicts
   const rejected = rejectedOf(understood, verdicts, venue)

@@ -175,7 +175,11 @@ it('gives a standing ticket its new barcode from a later file, and distinguishes
   await imported('a.csv', ...rows(770001, 770002))
   await imported('b.csv', ...rows(770091, 770003, 770002))
   expect(
-    (await orderWith('K1')).elsewhere?.tickets.map(ticket => [ticket.code, ticket.formerCodes, ticket.isCancelled]),
+    (await orderWith('K1')).elsewhere?.tickets.map(ticket => [
+      ticket.code,
+      ticket.formerCodes,
+      ticket.isCancelled,
+    ]),
   ).toEqual([
     ['770091', ['770001'], undefined],
     ['770002', undefined, undefined],

@@ -1,4 +1,4 @@
-import { type PlanAnswers, answersTo, type PlanQuestionId } from '#shared/halls/files/reading'
+import { answersTo, type PlanAnswers, type PlanQuestionId } from '#shared/halls/files/reading'
 import { hallName, licensedCapacity } from '#shared/halls/halls'
 import { type CliCommand, CommandFailure, type Invocation } from '../../command'
 

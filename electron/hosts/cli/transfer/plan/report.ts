@@ -9,7 +9,11 @@ import { seatsAsRead } from './as-read'
 const rejectionsShown = 20
 
 /** The reasons why a plan cannot be published, as sentences. Empty if it can be. */
-export function obstaclesOf(trial: PlanImportPreview, capacity: number | undefined, allowsRejected: boolean): string[] {
+export function obstaclesOf(
+  trial: PlanImportPreview,
+  capacity: number | undefined,
+  allowsRejected: boolean,
+): string[] {
   const problems = problemsOf(trial.plan, capacity)
     .filter(({ kind }) => stopsPublishing[kind])
     .map(({ kind, count, limit = 0, name = '', seats: [one] }) => {

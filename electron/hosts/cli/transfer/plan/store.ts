@@ -17,7 +17,10 @@ export interface PlanImportTarget extends Input<'halls', 'create'> {
 }
 
 /** @throws CommandFailure if the layout is ambiguous, or someone's work would be overwritten */
-export async function targetOf(venue: PlanTarget, flags: PlanFlags & { hall: string }): Promise<PlanImportTarget> {
+export async function targetOf(
+  venue: PlanTarget,
+  flags: PlanFlags & { hall: string },
+): Promise<PlanImportTarget> {
   const hall = named(venue.halls.list.state().halls, one => one.hallId, flags.hall)
   const layouts = hall?.layouts ?? []
   if (!flags.layout && layouts.length > 1)

@@ -22,7 +22,10 @@ export interface PlanTarget {
 }
 
 /** Runs `work` with the halls service, as a till does. @throws CommandFailure instead of a refusal */
-export function withVenue<T>(invocation: ClusterAccessOptions, work: (venue: PlanTarget) => Promise<T>): Promise<T> {
+export function withVenue<T>(
+  invocation: ClusterAccessOptions,
+  work: (venue: PlanTarget) => Promise<T>,
+): Promise<T> {
   return withReplica(invocation, parts => {
     const { state } = parts.replica
     const halls = createHalls(parts)

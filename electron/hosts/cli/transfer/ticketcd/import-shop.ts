@@ -6,15 +6,15 @@ import type { StoredImport } from '../../../../data/keyspace/imports'
 import type { Log } from '../../../../platform/logging/log'
 import { readFile } from '../../../../platform/os/file-system'
 import { ImportFailure } from '../../../../services/imports/failure'
-import { type ShopFileLine, linesOf, noAggregates } from '../../../../services/imports/file/lines'
+import { linesOf, noAggregates, type ShopFileLine } from '../../../../services/imports/file/lines'
 import { readShop } from '../../../../services/imports/file/read-shop'
 import { kindOfKey } from '../../../../services/imports/file/shapes'
 import {
-  type ValidatedShop,
   findImport,
   fingerprintOf,
   importInto,
   mustAsk,
+  type ValidatedShop,
 } from '../../../../services/imports/venue/import'
 import { fullHashesAtMost } from '../../../../services/imports/venue/people'
 import { openRun } from '../../../../services/imports/venue/run'

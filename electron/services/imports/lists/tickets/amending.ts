@@ -1,5 +1,5 @@
 import { localAt } from '#shared/base/local-time'
-import { type ImportEntry, halfDayMs } from '#shared/imports/entries'
+import { halfDayMs, type ImportEntry } from '#shared/imports/entries'
 import { noteAtMost } from './order'
 import type { KnownOrder } from './orders'
 
@@ -21,9 +21,16 @@ function redate(order: KnownOrder, entry: ImportEntry<'tickets'>, nowMs: number)
 }
 
 /** An order is reported on a single day, so a ticket sold on another day is not added to it. */
-export function isOfItsDay(order: KnownOrder, entry: ImportEntry<'tickets'>, nowMs: number, timeZone: string): boolean {
+export function isOfItsDay(
+  order: KnownOrder,
+  entry: ImportEntry<'tickets'>,
+  nowMs: number,
+  timeZone: string,
+): boolean {
   const at = entry.state === 'paid' && !entry.season ? soldAt(entry, nowMs) : undefined
-  const [one, other] = [at ?? order.at, order.at].map(time => localAt(Date.parse(time), timeZone).slice(0, 10))
+  const [one, other] = [at ?? order.at, order.at].map(time =>
+    localAt(Date.parse(time), timeZone).slice(0, 10),
+  )
   return one === other
 }
 

@@ -7,16 +7,16 @@ import { keyspace } from '../../../../data/keyspace'
 import { orderIdsOf, readOrders } from '../../../orders'
 import {
   changed,
+  type EntryImportResult,
   type ExistingRecord,
+  type ImportableRecord,
   isFromFiles,
   isUntouched,
+  type ListImportContext,
   made,
   markedAgain,
   newHeld,
-  type ListImportContext,
   readAll,
-  type ImportableRecord,
-  type EntryImportResult,
 } from '../shelf'
 import { shortHash } from './order'
 import { readImported } from './orders'
@@ -67,7 +67,9 @@ export async function openPackages({ parts: { connection, replica }, importId }:
         ({ value }) =>
           isFromFiles(value) &&
           value.eventIds.length < packageLimits.listed &&
-          value.eventIds.every(eventId => Math.abs(Date.parse(startOf(eventId)) - Date.parse(start)) < seasonMs),
+          value.eventIds.every(
+            eventId => Math.abs(Date.parse(startOf(eventId)) - Date.parse(start)) < seasonMs,
+          ),
       )
       // A package needs at least two dates, so it is only written once it has a second.
       if (held) {

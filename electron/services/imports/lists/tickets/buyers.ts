@@ -7,7 +7,7 @@ import { areAlike, phoneEnd, wordsOf } from '../../../customers'
 import { customerShelf } from '../customers'
 import { isAlike } from '../like-names'
 import { once } from '../once'
-import { isFromFiles, type ListImportContext, type ImportBatch, unchangedFrom } from '../shelf'
+import { type ImportBatch, isFromFiles, type ListImportContext, unchangedFrom } from '../shelf'
 import type { KnownOrder } from './orders'
 
 type BuyerSaleEntry = ImportEntry<'tickets'>
@@ -76,7 +76,9 @@ export function openBuyers(occasion: ListImportContext) {
         return !buyer.email && !buyer.oldId && said && phone && said !== phone
       }
       const isOther = number ? hasOtherName : hasOtherPhone
-      return orders.filter(order => !isOther(order) || (!order.buyerPhone && order.elsewhere.tickets.some(isNamed)))
+      return orders.filter(
+        order => !isOther(order) || (!order.buyerPhone && order.elsewhere.tickets.some(isNamed)),
+      )
     },
     /** Among the orders that have a row's seats, those whose buyer appears in the row with a corrected name or address. */
     async correctedAmong(
@@ -93,7 +95,10 @@ export function openBuyers(occasion: ListImportContext) {
       })
     },
     /** Whether a row names an order's buyer, or neither has one. */
-    async isBuyerOf({ buyer: username, buyerName }: KnownOrder, { order: { buyer } }: BuyerSaleEntry): Promise<boolean> {
+    async isBuyerOf(
+      { buyer: username, buyerName }: KnownOrder,
+      { order: { buyer } }: BuyerSaleEntry,
+    ): Promise<boolean> {
       if (buyerName || !username || !buyer)
         return personKey(buyerName ?? username ?? '') === personKey(buyer?.name ?? '')
       const had = (await people()).get(username)

@@ -3,7 +3,7 @@ import { countedBySum, pricesLeft, refundsOtherSum, refundsPrice } from '#shared
 import type { ImportBatch } from '../shelf'
 import type { createDrafts } from './drafts'
 import type { TicketMatch } from './matching'
-import type { KnownOrder, ImportedOrders } from './orders'
+import type { ImportedOrders, KnownOrder } from './orders'
 import type { SeatingVerdict } from './seating'
 
 type CancellationEntry = ImportEntry<'tickets'>
@@ -15,18 +15,27 @@ const dayMs = 86_400_000
  * Derives a negative row's ticket count from its amount and the tickets in these orders, including any that the row has
  * already cancelled.
  */
-export function withRefundCounted(entry: CancellationEntry, eventId: string, meant: readonly KnownOrder[]): CancellationEntry {
+export function withRefundCounted(
+  entry: CancellationEntry,
+  eventId: string,
+  meant: readonly KnownOrder[],
+): CancellationEntry {
   if (!entry.isUncounted) return entry
   const sold = meant
     .flatMap(order => order.elsewhere.tickets)
     .filter(
-      ticket => ticket.eventId === eventId && (!ticket.isCancelled || ticket.cancelled?.reversal === entry.reversal),
+      ticket =>
+        ticket.eventId === eventId && (!ticket.isCancelled || ticket.cancelled?.reversal === entry.reversal),
     )
   return { ...entry, tickets: countedBySum(entry, sold) }
 }
 
 /** Decides the fate of a cancelled row. */
-export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders: ImportedOrders, now: () => number) {
+export function createCancelling(
+  drafts: ReturnType<typeof createDrafts>,
+  orders: ImportedOrders,
+  now: () => number,
+) {
   /** Cancels the tickets of a negative row, as the file reader does when the sale is in the same file. */
   async function refund(entry: CancellationEntry, matches: Matches): Promise<SeatingVerdict> {
     const valid = matches.flatMap(match => (match && !match.old.isCancelled ? match : []))
@@ -37,7 +46,9 @@ export function createCancelling(drafts: ReturnType<typeof createDrafts>, orders
       return { fate: 'refused', refused: { reason: 'which-tickets', ticket: 0, other: '' } }
     const verdict = await drafts.cancel(matches, entry)
     if (verdict.fate !== 'changed') return verdict
-    const left = order.elsewhere.tickets.filter(ticket => !ticket.isCancelled && ticket.eventId === first?.eventId)
+    const left = order.elsewhere.tickets.filter(
+      ticket => !ticket.isCancelled && ticket.eventId === first?.eventId,
+    )
     for (const [n, priceMinor] of pricesLeft(entry, gone, left).entries())
       if (left[n]) drafts.amendTicket(order, left[n], { priceMinor })
     return { fate: 'other-refund' }

@@ -6,7 +6,7 @@ import { withRefundCounted } from './cancelling'
 import type { TicketImportContext } from './desk'
 import { draftTickets } from './draft-tickets'
 import { takenFromVenue } from './from-venue'
-import { isImported, type TicketMatch, saysOtherwise } from './matching'
+import { isImported, saysOtherwise, type TicketMatch } from './matching'
 import { movesOf } from './moves'
 import { familyOf, type KnownOrder } from './orders'
 import type { OrderRowsSummary } from './rows'
@@ -30,13 +30,24 @@ const hasRowsInOtherState = ({ order, state }: SaleToDecide, { part }: ImportBat
   )
 
 /** Determines a row's outcome, and updates its order's draft accordingly. */
-export async function decide(desk: TicketImportContext, rows: OrderRowsSummary, given: SaleToDecide, turn: ImportBatch): Promise<SeatingVerdict & SalePreview> {
+export async function decide(
+  desk: TicketImportContext,
+  rows: OrderRowsSummary,
+  given: SaleToDecide,
+  turn: ImportBatch,
+): Promise<SeatingVerdict & SalePreview> {
   const shown: SalePreview = {}
   const verdict = await verdictOn(desk, rows, given, turn, shown)
   return { ...verdict, ...shown }
 }
 
-async function verdictOn(desk: TicketImportContext, rows: OrderRowsSummary, given: SaleToDecide, turn: ImportBatch, shown: SalePreview): Promise<SeatingVerdict> {
+async function verdictOn(
+  desk: TicketImportContext,
+  rows: OrderRowsSummary,
+  given: SaleToDecide,
+  turn: ImportBatch,
+  shown: SalePreview,
+): Promise<SeatingVerdict> {
   const { replica, clock, places, buyers, drafts, matched, unmatched, repaid, meantByRefused, entryOf } = desk
   const refusal = (reason: 'called-off' | 'currency' | 'no-places'): SeatingVerdict => ({
     fate: 'refused',
@@ -130,7 +141,11 @@ async function verdictOn(desk: TicketImportContext, rows: OrderRowsSummary, give
     : (ofVenue ?? { fate: (entry.agency ? undefined : buyers.doubtOf(entry)) ?? 'new' })
 }
 
-async function performanceOf({ replica, events }: TicketImportContext, { performance }: SaleToDecide, turn: ImportBatch) {
+async function performanceOf(
+  { replica, events }: TicketImportContext,
+  { performance }: SaleToDecide,
+  turn: ImportBatch,
+) {
   if (typeof performance === 'string') return replica.state.inventories.get(performance)?.event?.value
   const taken = await (await events()).take(performance, turn)
   await turn.writeFirst(taken)
@@ -149,7 +164,11 @@ async function ordersMeant(
     return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
   })
   // In an additive file, places sold on a different day are additional tickets.
-  if (entry.order.onlyAdds && entry.state === 'paid' && entry.tickets.every(ticket => ticket.slot === undefined))
+  if (
+    entry.order.onlyAdds &&
+    entry.state === 'paid' &&
+    entry.tickets.every(ticket => ticket.slot === undefined)
+  )
     return named.filter(
       order => !order.isPaid || order.elsewhere.isUndated || isOfItsDay(order, entry, clock.now(), timeZone),
     )

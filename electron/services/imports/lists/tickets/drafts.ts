@@ -6,14 +6,14 @@ import { instantOf } from '../../../../platform/clock'
 import { orderKey } from '../../../orders'
 import { termsOf } from '../../venue/terms'
 import { once } from '../once'
-import { changed, made, newHeld, type ListImportContext, type ImportBatch } from '../shelf'
+import { changed, type ImportBatch, type ListImportContext, made, newHeld } from '../shelf'
 import { isOfItsDay, soldAt } from './amending'
 import { enteredTickets, oldScans, ticketAt } from './entered'
 import { withChangeNoted } from './history'
 import { earlyEntries } from './let-in-early'
-import { fateOfGone, losesDeposit, type TicketMatch, passCodesOn, wasRefunded } from './matching'
+import { fateOfGone, losesDeposit, passCodesOn, type TicketMatch, wasRefunded } from './matching'
 import { noteOf, orderOf, withStepsOf } from './order'
-import { familyOf, type HeldOrder, type KnownOrder, type ImportedOrders, orderWrite } from './orders'
+import { familyOf, type HeldOrder, type ImportedOrders, type KnownOrder, orderWrite } from './orders'
 import type { ImportPlaces } from './places'
 import type { SeatingVerdict } from './seating'
 
@@ -58,7 +58,11 @@ export function createDrafts(
   const { timeZone } = termsOf(replica.state, {})
 
   /** The order that a new ticket joins. */
-  async function orderFor(entry: DraftSaleEntry, { eventId, start }: PerformanceRef, turn: ImportBatch): Promise<KnownOrder> {
+  async function orderFor(
+    entry: DraftSaleEntry,
+    { eventId, start }: PerformanceRef,
+    turn: ImportBatch,
+  ): Promise<KnownOrder> {
     const { order, agency, currency } = entry
     const username = await buyerOf(entry, turn)
     const isPaid = entry.state !== 'unpaid'
@@ -99,7 +103,8 @@ export function createDrafts(
   function replace(order: KnownOrder, old: OldTicket | undefined, ticket: OldTicket): void {
     const { tickets } = order.elsewhere
     tickets[old ? tickets.indexOf(old) : tickets.length] = ticket
-    const isKept = (place: OldTicket) => tickets.some(ticket => !ticket.isCancelled && isSamePlace(ticket, place))
+    const isKept = (place: OldTicket) =>
+      tickets.some(ticket => !ticket.isCancelled && isSamePlace(ticket, place))
     if (old && !old.isCancelled && !isKept(old)) places.plan(old)
     if (!ticket.isCancelled) places.plan(ticket, order.orderId)
     matched.add(ticket)

@@ -10,7 +10,11 @@ import type { openLists } from './beside'
 export function listNoter(lists: () => ReturnType<typeof openLists>) {
   /** A list has become final, and no row has been reported as written yet. */
   let isUntold = false
-  return async (entry: ImportEntry<'tickets'>, fate: ImportOutcome, turn: ImportBatch): Promise<ImportOutcome> => {
+  return async (
+    entry: ImportEntry<'tickets'>,
+    fate: ImportOutcome,
+    turn: ImportBatch,
+  ): Promise<ImportOutcome> => {
     if (!entry.agency || typeof entry.performance !== 'string') return fate
     const list = (await lists()).take(entry.performance, entry.agency, {
       row: JSON.stringify(entry),

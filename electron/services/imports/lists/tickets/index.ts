@@ -2,7 +2,7 @@ import type { ImportEntry } from '#shared/imports/entries'
 import type { ImportOutcome } from '#shared/imports/fates'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../../../data/keyspace'
-import type { ListImportContext, ImportedRecords, ListImporter, ImportableRecord } from '../shelf'
+import type { ImportableRecord, ImportedRecords, ListImportContext, ListImporter } from '../shelf'
 import { decide } from './decide'
 import { openDesk } from './desk'
 import { keepsEntries } from './entered'
@@ -28,7 +28,9 @@ const showsHere: readonly ImportOutcome[] = [
 ]
 
 /** Imports tickets that were sold elsewhere. An order's rows update a draft, which is written after the last row. */
-export async function ticketShelf(occasion: ListImportContext): Promise<ListImporter<SaleToImport, Order & ImportableRecord>> {
+export async function ticketShelf(
+  occasion: ListImportContext,
+): Promise<ListImporter<SaleToImport, Order & ImportableRecord>> {
   const { parts } = occasion
   const desk = await openDesk(occasion)
   const { orders, places, drafts, lists } = desk

@@ -61,7 +61,8 @@ export function earlyEntries({ connection, replica, clock }: ListImportDependenc
   /** The entry of a ticket that was admitted while it was cancelled or unpaid. */
   async function overruled(before: Order | undefined, old: OldTicket, day: string) {
     const had = before?.elsewhere?.tickets.find(
-      ticket => ticket.eventId === old.eventId && (old.code ? ticket.code === old.code : isSamePlace(ticket, old)),
+      ticket =>
+        ticket.eventId === old.eventId && (old.code ? ticket.code === old.code : isSamePlace(ticket, old)),
     )
     if (!before || !had || (before.status === 'sold' && !had.isCancelled)) return undefined
     const kv = await connection.get(entry.key(had.eventId, day, before.orderId, placeId(had)))
@@ -72,7 +73,9 @@ export function earlyEntries({ connection, replica, clock }: ListImportDependenc
   async function strayOf({ code }: OldTicket, day: string) {
     const all = await strays()
     const name =
-      (code ? oldCodesIn(code) : []).map(oldCode => `${day} ${strayCodeId(oldCode)}`).find(id => all.has(id)) ?? ''
+      (code ? oldCodesIn(code) : [])
+        .map(oldCode => `${day} ${strayCodeId(oldCode)}`)
+        .find(id => all.has(id)) ?? ''
     const kv = all.get(name)
     all.delete(name)
     return kv

@@ -97,7 +97,8 @@ export function matchOf(
     all.find(match => isOwnCode(match.old) && !hasPassedItOn(match)) ??
     left.find(hasMoved) ??
     all.find(
-      match => isCounted && isThere(match.old) && isExportedBare(match) && match.old.priceMinor === priceMinor,
+      match =>
+        isCounted && isThere(match.old) && isExportedBare(match) && match.old.priceMinor === priceMinor,
     ) ??
     all.find(({ old }) => mayHaveMoved && code && slot === undefined && hasLostCode(old)) ??
     all.find(match => isThere(match.old) && isOfItsParty(match.old) && !isExportedBare(match)) ??
@@ -167,7 +168,9 @@ export function wasRefunded(match: TicketMatch): boolean {
 /** Whether an order's deposit would exceed its total without these tickets. */
 export const losesDeposit = (matches: readonly TicketMatch[]): boolean =>
   matches.some(({ order: { isPaid, depositMinor = 0, elsewhere } }) => {
-    const left = elsewhere.tickets.filter(ticket => !ticket.isCancelled && matches.every(({ old }) => old !== ticket))
+    const left = elsewhere.tickets.filter(
+      ticket => !ticket.isCancelled && matches.every(({ old }) => old !== ticket),
+    )
     return !isPaid && depositMinor > ticketsMinor(left)
   })
 
@@ -231,7 +234,9 @@ export function codesAfter(
   said: Pick<TicketToMatch, 'code' | 'partyCode'>,
 ): Pick<OldTicket, 'code' | 'partyCode' | 'formerCodes'> {
   const { code, partyCode } = (said.code ?? said.partyCode) ? said : (old ?? {})
-  const former = [old?.formerCodes ?? [], old?.code ?? []].flat().filter(candidate => candidate !== (code ?? partyCode))
+  const former = [old?.formerCodes ?? [], old?.code ?? []]
+    .flat()
+    .filter(candidate => candidate !== (code ?? partyCode))
   return { code, partyCode, formerCodes: former.length > 0 ? former.slice(-formerCodesAtMost) : undefined }
 }
 
@@ -247,7 +252,11 @@ export const movesAway = (ticket: TicketToMatch | undefined, old: OldTicket): bo
  * Whether a file's ticket differs from the venue's: it is new, reinstated, moved, scanned, or has a different price or
  * barcode.
  */
-export function saysOtherwise(ticket: TicketToMatch, eventId: string, match: TicketMatch | undefined): boolean {
+export function saysOtherwise(
+  ticket: TicketToMatch,
+  eventId: string,
+  match: TicketMatch | undefined,
+): boolean {
   if (!match) return true
   const { order, old } = match
   const { code, partyCode, priceMinor, priceName, wasScanned } = ticket
@@ -256,7 +265,8 @@ export function saysOtherwise(ticket: TicketToMatch, eventId: string, match: Tic
     isImported(order) && (priceMinor !== old.priceMinor || isOtherName(priceName, old.priceName))
   // The venue's own export lists a party's barcode on the ticket that inherited it.
   const isPassedOn = order.elsewhere.tickets.some(
-    ticket => ticket.isCodeShared && ticket.code === code && (!order.isOpen || isReprinted({ order, old: ticket })),
+    ticket =>
+      ticket.isCodeShared && ticket.code === code && (!order.isOpen || isReprinted({ order, old: ticket })),
   )
   const hasOtherCode = code
     ? code !== old.code && !old.isSplitOff && !isPassedOn

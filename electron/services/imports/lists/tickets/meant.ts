@@ -1,6 +1,6 @@
 import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { ListImportDependencies, ImportBatch } from '../shelf'
+import type { ImportBatch, ListImportDependencies } from '../shelf'
 import { isImported, isStillThere, type TicketMatch } from './matching'
 import type { KnownOrder } from './orders'
 

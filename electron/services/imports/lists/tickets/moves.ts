@@ -2,7 +2,7 @@ import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type TicketMatch, movesAway } from './matching'
+import { movesAway, type TicketMatch } from './matching'
 
 /**
  * The moves that a row causes within its order.
@@ -22,7 +22,9 @@ export function movesOf(
   function displacedBy(place: Place, n: number): OldTicket | undefined {
     const { order, old } = matches[n] ?? {}
     return isWhole && order?.isOpen && old?.eventId === eventId && !old.isCancelled
-      ? order.elsewhere.tickets.find(ticket => !ticket.isCancelled && !matched.has(ticket) && isSamePlace(ticket, place))
+      ? order.elsewhere.tickets.find(
+          ticket => !ticket.isCancelled && !matched.has(ticket) && isSamePlace(ticket, place),
+        )
       : undefined
   }
   return {
@@ -32,14 +34,23 @@ export function movesOf(
       displacedBy(place, n) !== undefined ||
       matches.some(
         (match, at) =>
-          match && !match.old.isCancelled && isSamePlace(match.old, place) && movesAway(tickets[at], match.old),
+          match &&
+          !match.old.isCancelled &&
+          isSamePlace(match.old, place) &&
+          movesAway(tickets[at], match.old),
       ),
     /** The valid tickets that would move to a different place. */
     moving: matches.flatMap((match, n): TicketMatch[] => {
       const { areaId = '', slot = -1 } = tickets[n] ?? {}
-      if (!match || match.old.isCancelled || (match.old.eventId === eventId && !movesAway(tickets[n], match.old)))
+      if (
+        !match ||
+        match.old.isCancelled ||
+        (match.old.eventId === eventId && !movesAway(tickets[n], match.old))
+      )
         return []
-      return [match.old, displacedBy({ eventId, areaId, slot }, n) ?? []].flat().map(old => ({ ...match, old }))
+      return [match.old, displacedBy({ eventId, areaId, slot }, n) ?? []]
+        .flat()
+        .map(old => ({ ...match, old }))
     }),
   }
 }

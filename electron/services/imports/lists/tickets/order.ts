@@ -16,7 +16,8 @@ import { termsOf } from '../../venue/terms'
 import { priceTypeOf } from '../price-types'
 
 /** An order's imported data. Everything else is derived from this and from the venue. */
-export interface ImportedOrderDetails extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
+export interface ImportedOrderDetails
+  extends Pick<Order, 'orderId' | 'number' | 'currency' | 'buyer' | 'note'> {
   elsewhere: NonNullable<Order['elsewhere']>
   isPaid: boolean
   /** The deposit that the previous system took for a reservation. */
@@ -139,7 +140,8 @@ export function orderOf(
 /** A new state of an order that keeps its local steps and reprints. Each ticket keeps the start time it was sold for. */
 export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   const printed = (line: TicketLine) => {
-    const { issue, eventStart = line.eventStart } = lines.find(candidate => isSamePlace(candidate, line)) ?? {}
+    const { issue, eventStart = line.eventStart } =
+      lines.find(candidate => isSamePlace(candidate, line)) ?? {}
     return { ...line, eventStart, ...(issue && { issue }) }
   }
   return { ...order, operations, lines: order.lines.map(printed) }

@@ -7,8 +7,14 @@ import { allUnder } from '../../../../cluster/etcd/all-under'
 import { put, remove } from '../../../../cluster/etcd/txn'
 import { keyspace, oldCodeKeys, purchasesOf } from '../../../../data/keyspace'
 import { allOrders, orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
-import { type ExistingRecord, isUntouched, type ListImportDependencies, type ImportableRecord, type ImportWrite } from '../shelf'
-import { idStart, type ImportedOrderDetails, saidOf, shortHash } from './order'
+import {
+  type ExistingRecord,
+  type ImportableRecord,
+  type ImportWrite,
+  isUntouched,
+  type ListImportDependencies,
+} from '../shelf'
+import { type ImportedOrderDetails, idStart, saidOf, shortHash } from './order'
 import type { ImportPlaces } from './places'
 
 export type HeldOrder = ExistingRecord<Order & ImportableRecord>
@@ -25,7 +31,9 @@ export interface KnownOrder extends ImportedOrderDetails {
   buyerPhone?: string | undefined
 }
 
-export async function readImported({ connection }: Pick<ListImportDependencies, 'connection'>): Promise<HeldOrder[]> {
+export async function readImported({
+  connection,
+}: Pick<ListImportDependencies, 'connection'>): Promise<HeldOrder[]> {
   const all: HeldOrder[] = []
   for await (const { kv, order } of allOrders(connection, { idStart }))
     if (order.elsewhere)
@@ -148,7 +156,8 @@ export function rowsOf({ value: { elsewhere, brought } }: HeldOrder): number {
   const before =
     (brought?.before?.elsewhere as Order['elsewhere'])?.tickets.map(ticket => JSON.stringify(ticket)) ?? []
   const { tickets = [] } = elsewhere ?? {}
-  const differing = before.length > 0 ? tickets.filter(ticket => !before.includes(JSON.stringify(ticket))) : []
+  const differing =
+    before.length > 0 ? tickets.filter(ticket => !before.includes(JSON.stringify(ticket))) : []
   // A change of buyer or payment status affects all the tickets.
   const changesAll =
     differing.length === 0 || ['status', 'buyer'].some(field => field in (brought?.before ?? {}))

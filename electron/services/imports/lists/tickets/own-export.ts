@@ -2,7 +2,7 @@ import type { ImportEntry } from '#shared/imports/entries'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
-import type { KnownOrder, ImportedOrders } from './orders'
+import type { ImportedOrders, KnownOrder } from './orders'
 
 /**
  * Recognises rows from the venue's own export, for orders that the venue sold or changed itself. Imports never change

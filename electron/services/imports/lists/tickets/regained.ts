@@ -1,7 +1,7 @@
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { placeAt, type ReplicaState } from '../../../../data/replica'
-import { markedAgain, type ImportableRecord } from '../shelf'
+import { type ImportableRecord, markedAgain } from '../shelf'
 import type { ImportPlaces } from './places'
 
 /**

@@ -1,7 +1,7 @@
 import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { ImportBatch } from '../shelf'
-import { leftBehind, type TicketMatch, matchOf, withCompanions } from './matching'
+import { leftBehind, matchOf, type TicketMatch, withCompanions } from './matching'
 import type { KnownOrder } from './orders'
 
 type SaleToMatch = ImportEntry<'tickets'>

@@ -22,7 +22,12 @@ export interface OrderRowsSummary {
   /** The tickets that the rows have moved, as they were before the move. */
   moved: TicketMatch[]
 }
-export const noRows = (): OrderRowsSummary => ({ hasValid: false, isLacking: false, orders: new Set(), moved: [] })
+export const noRows = (): OrderRowsSummary => ({
+  hasValid: false,
+  isLacking: false,
+  orders: new Set(),
+  moved: [],
+})
 
 /**
  * Cancels an order's tickets that were in an earlier file but are missing from this one. @returns the last row's fate and

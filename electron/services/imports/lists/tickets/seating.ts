@@ -5,10 +5,10 @@ import { nameOn } from '#shared/orders/order-rules'
 import { placeAt } from '../../../../data/replica'
 import { buyerNamed } from '../../../customers'
 import { readOrders } from '../../../orders'
-import type { ListImportDependencies, EntryImportResult } from '../shelf'
-import { type TicketMatch, movesAway } from './matching'
-import type { KnownOrder, ImportedOrders } from './orders'
-import type { PlaceOccupant, ImportPlaces } from './places'
+import type { EntryImportResult, ListImportDependencies } from '../shelf'
+import { movesAway, type TicketMatch } from './matching'
+import type { ImportedOrders, KnownOrder } from './orders'
+import type { ImportPlaces, PlaceOccupant } from './places'
 
 export type SeatingVerdict = Pick<EntryImportResult, 'fate' | 'refused' | 'after'>
 
@@ -16,7 +16,11 @@ export type SeatingVerdict = Pick<EntryImportResult, 'fate' | 'refused' | 'after
  * Finds a place for each ticket in a row that is new or has moved. Either all are placed or none is. If `isLeft` reports
  * that another ticket in the order has vacated a seat, that seat is available to the row's ticket `n`.
  */
-export function createSeating({ connection, replica }: ListImportDependencies, orders: ImportedOrders, places: ImportPlaces) {
+export function createSeating(
+  { connection, replica }: ListImportDependencies,
+  orders: ImportedOrders,
+  places: ImportPlaces,
+) {
   async function nameOf(holder: PlaceOccupant): Promise<string> {
     if ('name' in holder) return holder.name
     const known = orders.byId.get(holder.orderId)

@@ -1,8 +1,8 @@
 import type { ImportEntry } from '#shared/imports/entries'
 import type { OldTicket } from '#shared/orders/old-ticket'
-import type { ListImportDependencies, ImportBatch } from '../shelf'
+import type { ImportBatch, ListImportDependencies } from '../shelf'
 import type { TicketMatch } from './matching'
-import type { KnownOrder, ImportedOrders } from './orders'
+import type { ImportedOrders, KnownOrder } from './orders'
 
 type TwinSaleEntry = ImportEntry<'tickets'>
 
@@ -10,7 +10,11 @@ type TwinSaleEntry = ImportEntry<'tickets'>
  * Without order numbers, nothing shows that a booking has moved to another date. This finds the existing tickets that a
  * new row may replace.
  */
-export function createTwinFinder({ replica, clock }: ListImportDependencies, orders: ImportedOrders, matched: WeakSet<OldTicket>) {
+export function createTwinFinder(
+  { replica, clock }: ListImportDependencies,
+  orders: ImportedOrders,
+  matched: WeakSet<OldTicket>,
+) {
   const ofBuyers = new Map<string | undefined, KnownOrder[]>()
   for (const own of orders.byId.values())
     if (own.buyer && !own.elsewhere.number && !ofBuyers.get(own.buyer)?.push(own))
@@ -21,7 +25,12 @@ export function createTwinFinder({ replica, clock }: ListImportDependencies, ord
    * @returns the same number of that buyer's tickets for another upcoming date of the show, which the file does not list
    * for that buyer
    */
-  return function twinOf(entry: TwinSaleEntry, eventId: string, buyer: string | undefined, { part }: ImportBatch): TicketMatch[] {
+  return function twinOf(
+    entry: TwinSaleEntry,
+    eventId: string,
+    buyer: string | undefined,
+    { part }: ImportBatch,
+  ): TicketMatch[] {
     if (entry.order.number || !entry.order.isWhole) return []
     const isListed = (old: OldTicket) =>
       (part as TwinSaleEntry[]).some(

@@ -73,7 +73,10 @@ export function withPrices(
   return prices
     ? {
         ...entry,
-        tickets: entry.tickets.map((ticket, n) => ({ ...ticket, priceMinor: prices[n] ?? ticket.priceMinor })),
+        tickets: entry.tickets.map((ticket, n) => ({
+          ...ticket,
+          priceMinor: prices[n] ?? ticket.priceMinor,
+        })),
       }
     : entry
 }

@@ -7,7 +7,9 @@ const bare = (text: string) => text.replace(/^0+(?=\d+$)/, '')
  * Spreadsheets drop leading zeros. This restores them in the barcodes and order number of a row that matches an earlier
  * import.
  */
-export function zerosOf(records: readonly HeldOrder[]): (entry: ImportEntry<'tickets'>) => ImportEntry<'tickets'> {
+export function zerosOf(
+  records: readonly HeldOrder[],
+): (entry: ImportEntry<'tickets'>) => ImportEntry<'tickets'> {
   /** The original texts, keyed by their form without leading zeros. A text stored without leading zeros maps to itself. */
   const printed = new Map<string, string>()
   function list(scope: unknown[], text: string | undefined) {

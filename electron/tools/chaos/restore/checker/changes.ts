@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { operationsOf } from '../../checker/effects'
-import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/world'
 import type { HistoryStep, HistoryWrite } from '../../history'
 import type { Age } from '../history'
-import { isUpkeep, keysOf, openIn, untilRecovered, type RestoredValue, valuesIn, worldAfter } from './reading'
+import { isUpkeep, keysOf, openIn, type RestoredValue, untilRecovered, valuesIn, worldAfter } from './reading'
 
 /** `recordless`: the change was recovered, but its audit record no longer fitted into its till's audit trail. */
 type ChangeOutcome = 'there' | 'recordless' | 'open' | 'gone'
@@ -47,7 +47,8 @@ function include(later: readonly (RestoredValue | undefined)[], order: RestoredV
   return same.length > 0 && operationsOf(order).every(id => steps.includes(id))
 }
 
-export const hasRecord = ({ changes }: HistoryStep): boolean => changes.some(({ key }) => isKind('audit', key))
+export const hasRecord = ({ changes }: HistoryStep): boolean =>
+  changes.some(({ key }) => isKind('audit', key))
 
 /** Every confirmed change must be either present or listed as unresolved. */
 export function goneViolations(confirmed: readonly HistoryStep[], next: Age): ChaosViolation[] {
@@ -73,11 +74,13 @@ export function exactViolations(confirmed: readonly HistoryStep[], before: Age, 
     ...next.steps.filter(({ changes }) => changes.some(isUnseen)),
   ]
   const unsure = new Set(later.flatMap(({ changes }) => changes.map(({ key }) => key)))
-  const lasting = (world: ChaosKeyspace, key: string) => (world.get(key)?.leaseId ? undefined : world.get(key)?.value)
+  const lasting = (world: ChaosKeyspace, key: string) =>
+    world.get(key)?.leaseId ? undefined : world.get(key)?.value
   const differing = [...new Set([...was.keys(), ...is.keys()])].filter(
     key => !isUpkeep(key) && !unsure.has(key) && !isDeepStrictEqual(lasting(was, key), lasting(is, key)),
   )
-  const shown = (world: ChaosKeyspace, key: string) => JSON.stringify(lasting(world, key))?.slice(0, 200) ?? 'absent'
+  const shown = (world: ChaosKeyspace, key: string) =>
+    JSON.stringify(lasting(world, key))?.slice(0, 200) ?? 'absent'
   const end = worldAfter(next.steps)
   return [
     ...differing.map(

@@ -1,4 +1,4 @@
-import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/world'
 import type { Age, ChaosMail, RestoreHistory } from '../history'
 import { openIn, type RestoredValue } from './reading'
 

@@ -1,4 +1,4 @@
-import { isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import { type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/world'
 import type { RestoreHistory } from '../history'
 
 /** Every customer in a chaos test has a unique name. */

@@ -1,4 +1,4 @@
-import { applied, isKind, parsed, type ChaosKeyspace } from '../../checker/world'
+import { applied, type ChaosKeyspace, isKind, parsed } from '../../checker/world'
 import type { ChaosAttempt, HistoryStep } from '../../history'
 import type { Age } from '../history'
 
@@ -21,7 +21,8 @@ export const keysOf = ({ changes }: HistoryStep): string =>
 export const openIn = (world: ChaosKeyspace, kind: 'lost' | 'conflict'): RestoredValue[] =>
   [...world].flatMap(([key, { value }]) => (isKind(kind, key) && !value.settled ? [value] : []))
 
-export const isReplay = ({ changes }: HistoryStep): boolean => changes.some(({ key }) => isKind('handed', key))
+export const isReplay = ({ changes }: HistoryStep): boolean =>
+  changes.some(({ key }) => isKind('handed', key))
 
 /** The revisions of a restore epoch up to the end of its first recovery round. */
 export function untilRecovered({ steps }: Age): HistoryStep[] {

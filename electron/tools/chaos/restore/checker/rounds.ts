@@ -1,8 +1,8 @@
-import { applied, isKind, type ChaosViolation, type ChaosKeyspace } from '../../checker/world'
+import { applied, type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/world'
 import type { HistoryStep } from '../../history'
 import type { Age } from '../history'
 import { hasRecord } from './changes'
-import { isReplay, keysOf, openIn, untilRecovered, type RestoredValue, valuesIn } from './reading'
+import { isReplay, keysOf, openIn, type RestoredValue, untilRecovered, valuesIn } from './reading'
 
 const violation = (rule: string, { revision }: HistoryStep, about: string): ChaosViolation => ({
   rule,

@@ -7,13 +7,13 @@ import type { RecordedOutcome } from '../recorder'
 import {
   aBasket,
   bestTogether,
-  forget,
   type ChaosBasket,
+  type ChaosWindow,
+  forget,
   hasBasket,
   newIds,
   something,
   tillNow,
-  type ChaosWindow,
 } from '../window'
 import type { ChaosOperation } from './operation'
 
@@ -167,7 +167,11 @@ export function openBasket(
 }
 
 /** Refreshes the cashier's view of a basket from the terminal, regardless of the change's outcome. */
-async function lookAt(window: ChaosWindow, basket: ChaosBasket, told: RecordedOutcome<unknown>): Promise<void> {
+async function lookAt(
+  window: ChaosWindow,
+  basket: ChaosBasket,
+  told: RecordedOutcome<unknown>,
+): Promise<void> {
   const { baskets } = await tillNow(window.terminal)
   const shown = baskets.find(({ basketId }) => basketId === basket.basketId)
   if (shown) basket.lines = shown.lines

@@ -3,7 +3,7 @@ import type { SlotRange } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../data/replica'
 import { venue } from '../../venue'
-import { bestSeats, manager, newIds, type ChaosWindow } from '../window'
+import { bestSeats, type ChaosWindow, manager, newIds } from '../window'
 import type { ChaosOperation } from './operation'
 
 const { eventId, hall } = venue

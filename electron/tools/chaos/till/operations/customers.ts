@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { ticketsMinor } from '#shared/orders/order'
 import { cash } from '../../../testing/terminal'
-import { aBasket, hasBasket, manager, type ChaosWindow } from '../window'
+import { aBasket, type ChaosWindow, hasBasket, manager } from '../window'
 import type { ChaosOperation } from './operation'
 import { order } from './sales'
 

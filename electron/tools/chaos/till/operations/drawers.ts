@@ -3,7 +3,7 @@ import { newId } from '#shared/base/ids'
 import { madeKind } from '#shared/drawers/movement'
 import { markOf, type Shift, safe } from '#shared/drawers/shift'
 import { sharedNow } from '../../../bench/clock'
-import { manager, type ChaosWindow } from '../window'
+import { type ChaosWindow, manager } from '../window'
 import type { ChaosOperation } from './operation'
 
 /** All tills choose from the same set of trays. */

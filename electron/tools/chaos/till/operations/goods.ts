@@ -5,7 +5,7 @@ import { type Order, ticketsMinor } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
 import { venue } from '../../venue'
 import { backTo, cardsFor, tendersFor } from '../tenders'
-import { aBasket, hasBasket, newIds, type ChaosWindow } from '../window'
+import { aBasket, type ChaosWindow, hasBasket, newIds } from '../window'
 import type { ChaosOperation } from './operation'
 import { aReservation, hasReserved } from './orders'
 import { inSomeSeconds, noteSale, order } from './sales'
@@ -25,7 +25,8 @@ function someGoods({ random }: ChaosWindow): WantedPiece[] {
 
 const keptPiece = ({ status, goods = [] }: Order) =>
   status === 'sold' ? goods.findIndex(({ returnedIn }) => !returnedIn) : -1
-const withGoods = ({ sold }: ChaosWindow) => sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
+const withGoods = ({ sold }: ChaosWindow) =>
+  sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
 
 /** Operations on merchandise, gift cards, donations and deposits. */
 export const goodsOperations: readonly ChaosOperation[] = [

@@ -1,5 +1,5 @@
 import { isRefusal } from '#shared/contract/refusals'
-import { aBasket, forget, hasBasket, newIds, type ChaosWindow } from '../window'
+import { aBasket, type ChaosWindow, forget, hasBasket, newIds } from '../window'
 import type { ChaosOperation } from './operation'
 
 /** The open baskets of all terminals, as this terminal's replica shows them. */

@@ -2,7 +2,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { refundableMinor } from '#shared/orders/order-rules'
 import { backTo, cardsFor, tendersFor } from '../tenders'
-import { bestSeats, forget, newIds, type ChaosWindow } from '../window'
+import { bestSeats, type ChaosWindow, forget, newIds } from '../window'
 import { letGo, openBasket } from './baskets'
 import type { ChaosOperation } from './operation'
 import { aSale, change, hasSold, recentOrder } from './steps'
@@ -128,7 +128,12 @@ export const orderOperations: readonly ChaosOperation[] = [
   },
 ]
 
-async function refund(window: ChaosWindow, operation: string, order: Order, place: TicketLine): Promise<void> {
+async function refund(
+  window: ChaosWindow,
+  operation: string,
+  order: Order,
+  place: TicketLine,
+): Promise<void> {
   const { selling, seller } = window.terminal
   const to = backTo(window)
   const amountMinor = refundableMinor(order, [place])

@@ -11,7 +11,8 @@ import { change } from './steps'
 const { eventId } = venue.postponed
 const dayMs = 86_400_000
 
-const eventAt = ({ terminal }: ChaosWindow, id: string) => terminal.replica.state.inventories.get(id)?.event?.value
+const eventAt = ({ terminal }: ChaosWindow, id: string) =>
+  terminal.replica.state.inventories.get(id)?.event?.value
 
 function oldTickets(window: ChaosWindow, order: Order) {
   const event = eventAt(window, eventId)

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Order, ticketsMinor } from '#shared/orders/order'
-import type { SaleReceipt, PlaceSelection } from '#shared/selling/contract'
+import type { PlaceSelection, SaleReceipt } from '#shared/selling/contract'
 import { cash } from '../../../testing/terminal'
 import { venue } from '../../venue'
 import type { RecordedOutcome } from '../recorder'
@@ -8,14 +8,14 @@ import { cardsFor, tendersFor } from '../tenders'
 import {
   aBasket,
   anyPlaces,
-  forget,
   type ChaosBasket,
+  type ChaosWindow,
+  forget,
   hasBasket,
   newIds,
   priceMinor,
   remember,
   something,
-  type ChaosWindow,
 } from '../window'
 import type { ChaosOperation } from './operation'
 

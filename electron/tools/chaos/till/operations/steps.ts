@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
 import type { KeyValue } from '../../../../cluster/etcd/model'
 import { keyspace } from '../../../../data/keyspace'
-import { remember, type ChaosSale, type ChaosWindow } from '../window'
+import { type ChaosSale, type ChaosWindow, remember } from '../window'
 
 export const hasSold = ({ sold }: ChaosWindow) => sold.some(({ lines }) => lines.length > 0)
 export const aSale = ({ sold, random }: ChaosWindow): ChaosSale =>

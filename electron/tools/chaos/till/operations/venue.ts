@@ -1,7 +1,7 @@
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../data/replica'
 import { pricesMinor, venue } from '../../venue'
-import { manager, type ChaosWindow } from '../window'
+import { type ChaosWindow, manager } from '../window'
 import type { ChaosOperation } from './operation'
 
 /** The event that is cancelled once half its places are taken, which happens late in a chaos test. */

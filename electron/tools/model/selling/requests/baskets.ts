@@ -1,18 +1,25 @@
 import { grantLease } from '../etcd'
 import type { SellingRuleFilter } from '../rules'
-import { type ModelBasket, key, type SellingModelState, type TerminalName, withTill } from '../state'
+import { key, type ModelBasket, type SellingModelState, type TerminalName, withTill } from '../state'
 import { dropTxn, freeTxn, holdTxn, moveTxn } from '../transactions'
 import { certainBasket, isIdle, type ModelRequest, plain, seats, send, typeOf } from './request'
 
 /** The lease for a basket that is about to be opened. */
-function leaseForNewBasket(state: SellingModelState, by: TerminalName): { state: SellingModelState; lease: number } {
+function leaseForNewBasket(
+  state: SellingModelState,
+  by: TerminalName,
+): { state: SellingModelState; lease: number } {
   const { lease } = state.tills[by]
   if (lease !== 0 && state.leases.includes(lease)) return { state, lease }
   const granted = grantLease(state)
   return { state: withTill(granted.state, by, { lease: granted.lease }), lease: granted.lease }
 }
 
-function newBasket(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): { state: SellingModelState; basket: ModelBasket } {
+function newBasket(
+  state: SellingModelState,
+  by: TerminalName,
+  keeps: SellingRuleFilter,
+): { state: SellingModelState; basket: ModelBasket } {
   const leased = leaseForNewBasket(state, by)
   const opened = state.tills[by].opened + 1
   const id = `${by}${keeps('basketIdOnce') ? opened : 1}`

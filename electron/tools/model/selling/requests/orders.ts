@@ -1,6 +1,14 @@
 import { toldAsItIs } from '../answers'
 import type { SellingRuleFilter } from '../rules'
-import { type ModelBasket, key, type ModelSubject, type ModelOrder, read, type SellingModelState, type TerminalName } from '../state'
+import {
+  key,
+  type ModelBasket,
+  type ModelOrder,
+  type ModelSubject,
+  read,
+  type SellingModelState,
+  type TerminalName,
+} from '../state'
 import { exchangeTxn, looseVoucherTxn, operationTxn } from '../transactions'
 import { begun, certainBasket, isIdle, type ModelRequest, notice, send, timeIsOver } from './request'
 import { commit } from './sales'

@@ -1,14 +1,14 @@
 import type { SellingRuleFilter } from '../rules'
 import {
-  type ModelBasket,
   idOf,
   key,
-  type ModelSubject,
+  type ModelBasket,
   type ModelMessage,
+  type ModelSubject,
+  type ModelTxn,
   read,
   type SellingModelState,
   type TerminalName,
-  type ModelTxn,
   terminalNames,
   withTill,
 } from '../state'
@@ -37,7 +37,12 @@ export const certainBasket = (state: SellingModelState, by: TerminalName): Model
 export const typeOf = (state: SellingModelState) => read(state, 'type', key.type)
 
 /** Writes the id to the journal before the first message is sent. The cashier then waits for the outcome. */
-export function begun(state: SellingModelState, by: TerminalName, matter: ModelSubject, keeps: SellingRuleFilter): SellingModelState {
+export function begun(
+  state: SellingModelState,
+  by: TerminalName,
+  matter: ModelSubject,
+  keeps: SellingRuleFilter,
+): SellingModelState {
   const till = state.tills[by]
   const isKnown = till.journal.some(other => idOf(other) === idOf(matter))
   return withTill(state, by, {

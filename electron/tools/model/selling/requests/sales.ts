@@ -1,6 +1,14 @@
 import type { SellingRuleFilter } from '../rules'
-import { type ModelBasket, key, type ModelMessage, read, type SellingModelState, type TerminalName, type ModelTxn } from '../state'
-import { commitTxn, looseVoucherTxn, restOfGroupTxn, type ModelSale, sellAtOnceTxn } from '../transactions'
+import {
+  key,
+  type ModelBasket,
+  type ModelMessage,
+  type ModelTxn,
+  read,
+  type SellingModelState,
+  type TerminalName,
+} from '../state'
+import { commitTxn, looseVoucherTxn, type ModelSale, restOfGroupTxn, sellAtOnceTxn } from '../transactions'
 import { begun, certainBasket, isIdle, type ModelRequest, notice, seats, send, typeOf } from './request'
 
 interface SaleRequest {
@@ -9,7 +17,12 @@ interface SaleRequest {
 }
 
 /** The id for an attempt at `customer`'s sale, or undefined if the customer has already been served. */
-function saleId(state: SellingModelState, by: TerminalName, customer: string, keeps: SellingRuleFilter): string | undefined {
+function saleId(
+  state: SellingModelState,
+  by: TerminalName,
+  customer: string,
+  keeps: SellingRuleFilter,
+): string | undefined {
   const { told } = state.tills[by]
   const tries = Object.keys(told).filter(id => id.split('#')[0] === customer)
   if (tries.some(id => told[id] === 'made')) return undefined

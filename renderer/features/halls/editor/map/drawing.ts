@@ -1,5 +1,11 @@
 import type { PlanSeat } from '#shared/halls/plan'
-import { type CanvasContext, isPlain, pitchOf, type Scene, type SeatDrawing } from '../../../../seat-map/scene'
+import {
+  type CanvasContext,
+  isPlain,
+  pitchOf,
+  type Scene,
+  type SeatDrawing,
+} from '../../../../seat-map/scene'
 import { circle, cross, disc, dot, numbers, slash, square } from '../../../../seat-map/shapes'
 import type { DrawnPlan } from './drawn-plan'
 import { colourOf, inkOn } from './zone-colours'

@@ -2,7 +2,7 @@ import { emptyPlan, type FoundSeat, type HallPlan, type PlanSection, seatsIn } f
 import { sectionFrom } from '#shared/halls/sections'
 import { type Section, stagesAmong } from '#shared/halls/venue'
 import { type GridIndex, gridIndexOf } from '../../../../seat-map/grid-index'
-import { type SeatPlan, planOf, rowOf } from '../../../../seat-plan/plan'
+import { planOf, rowOf, type SeatPlan } from '../../../../seat-plan/plan'
 
 /** A hall's plan in the form that the seat map draws. The map identifies seats by index, the hall by id. */
 export interface DrawnPlan {

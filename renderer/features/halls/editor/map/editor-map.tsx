@@ -1,10 +1,13 @@
 import {
   type MouseEvent,
   type PointerEvent,
+  type ReactNode,
   useEffect,
   useEffectEvent,
   useImperativeHandle,
+  useLayoutEffect,
   useMemo,
+  useRef,
   useState,
 } from 'react'
 import { flushSync } from 'react-dom'
@@ -12,6 +15,7 @@ import { sizeOf } from '#shared/halls/edits/arrange'
 import { type BoundingBox, boxAround, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
 import { between, boxOf, nothing, pictureId, toggled } from '#shared/halls/edits/selection'
 import { mapActs } from '../../../../seat-map/map-acts'
+import type { MapViewport } from '../../../../seat-map/map-view'
 import { SeatOptions, seatOptionId } from '../../../../seat-map/seat-options'
 import { useGestures } from '../../../../seat-map/use-gestures'
 import { useMap } from '../../../../seat-map/use-map'
@@ -26,8 +30,6 @@ import { dragFrom } from './drags'
 import { zoneDrawing } from './drawing'
 import { BoxOutline, Handle, Outline, SketchOutline } from './outlines'
 import { type MapSelection, pick } from './picking'
-import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { type MapViewport } from '../../../../seat-map/map-view'
 import { wordsOf } from './seat-words'
 import { bringIntoSight } from './sight'
 import { pointUnder, useHover } from './use-hover'

@@ -4,7 +4,7 @@ import { turned } from '#shared/halls/edits/arrange'
 import { curveAtMost, type RowShape, shapeOf, stepLimits } from '#shared/halls/edits/row-shapes'
 import { Button } from '../../../../ui/button'
 import { editorText } from '../../../../ui/text/later'
-import { type EditorCommandName, commands, rowEdits } from '../commands'
+import { commands, type EditorCommandName, rowEdits } from '../commands'
 import type { Editor } from '../use-editor'
 import { CommandLine, FigureField, Group, keyCap, Lines, pressing } from './controls'
 

@@ -5,7 +5,7 @@ import { TextField, type TextFieldProps } from '../../../../ui/field'
 import { Kbd } from '../../../../ui/kbd'
 import { format } from '../../../../ui/text'
 import { editorText } from '../../../../ui/text/later'
-import { type EditorCommand, carryOut } from '../commands'
+import { carryOut, type EditorCommand } from '../commands'
 import type { Editor } from '../use-editor'
 
 /** A key as it is printed on a keyboard. */

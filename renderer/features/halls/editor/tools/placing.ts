@@ -9,7 +9,7 @@ import {
 } from '#shared/halls/edits/geometry'
 import { emptyPlan } from '#shared/halls/plan'
 import type { Editor } from '../use-editor'
-import { type Placing, sketchOf, type EditorTool } from './tools'
+import { type EditorTool, type Placing, sketchOf } from './tools'
 
 /** The gap between the plan and a new object placed beside it, in seat widths. */
 const gap = 3 * usualStep.row

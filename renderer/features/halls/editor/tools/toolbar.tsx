@@ -17,12 +17,12 @@ import { pictureId } from '#shared/halls/edits/selection'
 import { TextField } from '../../../../ui/field'
 import { Kbd } from '../../../../ui/kbd'
 import { editorText as text } from '../../../../ui/text/later'
-import { type EditorCommand, commands } from '../commands'
+import { commands, type EditorCommand } from '../commands'
 import { keyCap, pressing } from '../panel/controls'
 import type { Editor } from '../use-editor'
 import { taking } from '../use-keys'
 import { layUnder } from './picture'
-import { objectTools, type EditorTool } from './tools'
+import { type EditorTool, objectTools } from './tools'
 
 const icons = {
   rows: Grip,

@@ -30,7 +30,7 @@ import {
   withObstacle,
   withStandingArea,
 } from '#shared/halls/edits/new-shapes'
-import { type PlanEditResult, nothing } from '#shared/halls/edits/selection'
+import { nothing, type PlanEditResult } from '#shared/halls/edits/selection'
 import type { Numbering } from '#shared/halls/numbering'
 import { outlineOver } from '#shared/halls/obstacles'
 import type { HallPlan, PlanSection } from '#shared/halls/plan'
@@ -107,7 +107,11 @@ export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions)
   const { tool, at, from } = placing
   const { name } = editorText.tools[tool]
   const dragged = from && boxAround([from, at])
-  const shape = (width: number, height: number, draw: (points: [number, number][]) => PlanEditResult): Sketch => {
+  const shape = (
+    width: number,
+    height: number,
+    draw: (points: [number, number][]) => PlanEditResult,
+  ): Sketch => {
     const half = { x: width / 2, y: height / 2 }
     const outline = pointsOf(cornersOf(dragged ?? boxAround([plus(at, half, -1), plus(at, half)])))
     return { rows: [], outline, draw: () => draw(outline.map(cornerAt)) }

@@ -16,9 +16,9 @@ export type Input<D extends Domain, Name extends ProcedureName<D>> = ProcedureSc
 >
 
 /** A service returns nothing if the contract's output has no fields. */
-// biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
-type ServiceOutput<P, Said = ProcedureSchema<P, 'outputSchema'>> =
-  Record<string, never> extends Required<Said> ? void : Said
+type ServiceOutput<P, Output = ProcedureSchema<P, 'outputSchema'>> =
+  // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
+  Record<string, never> extends Required<Output> ? void : Output
 
 /** A procedure that writes is recognised by its `OUTCOME_UNKNOWN` error. */
 type ServiceMethod<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: unknown } } }

@@ -1,6 +1,7 @@
 /**
  * The node agent's process: `keeper DATA_FOLDER SUBFOLDER`. It is separate from the till, so that a busy till cannot
  * stall voting and closing the till does not stop its node. See docs/internals/computers.md.
+ * The script keeps the name `keeper`, which installed start-at-boot entries refer to.
  */
 
 import { join } from 'node:path'

@@ -60,9 +60,10 @@ export class Link {
 
   /** Tunnels a local connection to the other computer's node. */
   carry(near: Socket, side: AgentRoute['side']): void {
-    const { token } = this.own.memory.now.roll.generation
+    const { token } = this.dependencies.memory.now.roll.generation
     this.#keep(near)
-    if (this.isOutgoing) return void this.#dig(near, { is: 'tunnel', side, token, runId: this.own.runId })
+    if (this.isOutgoing)
+      return void this.#dig(near, { is: 'tunnel', side, token, runId: this.dependencies.runId })
     const ticket = randomUUID()
     this.#awaited.set(ticket, near)
     this.send({ is: 'call-back', side, token, ticket })
@@ -87,19 +88,19 @@ export class Link {
 
   /** Call back even if there is no local node, so that the other side finds that out immediately. */
   #callBack({ ticket, ...way }: AgentRoute & { ticket: string }): void {
-    void this.#dig(this.#toOwnNode(way), { is: 'called-back', ticket, runId: this.own.runId })
+    void this.#dig(this.#toOwnNode(way), { is: 'called-back', ticket, runId: this.dependencies.runId })
   }
 
   #toOwnNode({ side, token }: AgentRoute): Socket | undefined {
-    const { roll: roster } = this.own.memory.now
+    const { roll: roster } = this.dependencies.memory.now
     if (token !== roster.generation.token) return undefined
-    const port = entryOf(roster, this.own.identity.id).ports[side]
+    const port = entryOf(roster, this.dependencies.identity.id).ports[side]
     return this.#keep(connect({ host: '127.0.0.1', port, noDelay: true }))
   }
 
   async #dig(near: Socket | undefined, opening: AgentHandshake): Promise<void> {
-    const { door } = entryOf(this.own.memory.now.roll, this.met.id).ports
-    const far = await knock(this.own.identity, this.address, door).catch(() => undefined)
+    const { door } = entryOf(this.dependencies.memory.now.roll, this.met.id).ports
+    const far = await knock(this.dependencies.identity, this.address, door).catch(() => undefined)
     if (far?.id !== this.met.id) {
       far?.socket.destroy()
       return void near?.destroy()

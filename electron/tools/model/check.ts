@@ -30,10 +30,10 @@ const lengthOf = ({ violation }: { violation: ModelViolation | undefined }) =>
 export function tableOf(rows: readonly ModelCheckRow[]): string {
   const cells = rows.map(({ rule, title, violation }) => [
     rule,
-    violation?.wrong ?? 'nothing was found',
+    violation?.wrong ?? 'no violation found',
     title,
     `${violation?.trace.length ?? ''}`,
   ])
-  const head = ['rule', 'without it', 'shown by', 'steps']
+  const head = ['Rule', 'Violation without it', 'Scenario', 'Steps']
   return [head, head.map(() => '---'), ...cells].map(row => `| ${row.join(' | ')} |`).join('\n')
 }

@@ -2,11 +2,11 @@ import type { ProtocolModel, ProtocolScenario, RuleFilter } from './model'
 import type { ModelStep, StateSpace } from './search'
 
 const rules = {
-  person: 'A person takes over, after seeing that the main computer is off',
-  raise: 'A take-over raises the generation',
-  stepDown: 'A computer that hears of a later generation becomes its copy',
-  ask: 'A main computer that starts alone asks whether somebody has taken over',
-  journal: 'The journal of the old main computer brings back what it sold alone',
+  person: 'an operator fails over only after checking that the primary is off',
+  raise: 'a failover increments the generation',
+  stepDown: 'a computer that discovers a later generation becomes a standby',
+  ask: 'a primary that starts alone asks the operator whether a failover has taken place',
+  journal: "the old primary's unreplicated sales are recovered from its journal",
 }
 
 const names = ['Office', 'Foyer'] as const
@@ -52,22 +52,30 @@ function* stepsOf(
     yield step('starts its node alone', { sells: true })
   if (own.sells && left.sales > 0) {
     const sale = 1 << left.sales
-    const split = state.main !== name && { wrong: `a split house: ${name} sells after the take-over` }
+    const split = state.main !== name && { wrong: `split brain: ${name} sells after the failover` }
     yield step(
-      'sells',
+      'makes a sale',
       { data: own.data | sale, journal: own.journal | sale },
       { ...spent('sales'), ...split },
     )
   }
   if (own.main !== name && left.takeOvers > 0 && (!other.isOn || !keeps('person'))) {
     const generation = own.generation + Number(keeps('raise'))
-    yield step('takes over', { generation, main: name, sells: true }, { ...spent('takeOvers'), main: name })
+    yield step(
+      'takes over as primary',
+      { generation, main: name, sells: true },
+      { ...spent('takeOvers'), main: name },
+    )
   }
   if (other.isOn && own.main === name && (own.generation >= other.generation || !keeps('stepDown'))) {
     const data = own.data | (keeps('journal') ? own.journal | other.journal : 0)
-    const lost = (own.journal | other.journal) & ~data ? { wrong: 'a lost sale' } : {}
+    const lost = (own.journal | other.journal) & ~data ? { wrong: 'lost sale' } : {}
     const copy = { ...other, generation: own.generation, main: name, sells: false, data }
-    yield step('meets the other, and leads', { data, sells: true }, { [otherThan(name)]: copy, ...lost })
+    yield step(
+      'reconnects to the other computer and acts as primary',
+      { data, sells: true },
+      { [otherThan(name)]: copy, ...lost },
+    )
   }
 }
 
@@ -87,9 +95,9 @@ function scenario(title: string, needs: string[], isTrusted: boolean): ProtocolS
 
 /** Models a venue's failover from one primary to the next. */
 export const generations: ProtocolModel = {
-  title: 'The generations',
+  title: 'Failover',
   rules,
   scenarios: [scenario('two computers fail in turn', Object.keys(rules), false)],
   walks: [],
-  limits: [scenario('the old main computer starts alone and unasked', [], true)],
+  limits: [scenario('the old primary starts alone without prompting the operator', [], true)],
 }

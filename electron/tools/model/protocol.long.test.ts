@@ -21,7 +21,7 @@ describe.each(models)('$title', model => {
   })
 
   it.each(model.limits ?? [])('fails, as documented, when $title', ({ title, worldOf }) => {
-    expect(search(worldOf(keepsAll)).violation?.wrong).toMatch(/^a (lost sale|split house)/)
+    expect(search(worldOf(keepsAll)).violation?.wrong).toMatch(/^(lost sale|split brain)/)
     expect(document).toContain(title)
   })
 

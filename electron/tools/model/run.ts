@@ -50,7 +50,7 @@ function sayViolation(violation: ModelViolation | undefined) {
   violation?.trace.forEach((step, n) => {
     say(`${String(n + 1).padStart(4)}  ${step}`)
   })
-  say(`      → ${violation?.wrong ?? 'nothing goes wrong'}`)
+  say(`      → ${violation?.wrong ?? 'no violation found'}`)
 }
 
 function run() {

@@ -9,7 +9,7 @@ import { stepsFrom } from './steps'
 
 /** Models how the embedded cluster's nodes are started, replaced and abandoned, using three nodes with logs and votes. */
 export const nodes: ProtocolModel = {
-  title: 'The nodes',
+  title: 'Node startup',
   rules,
   scenarios: scenarios.map(asModelScenario),
   walks: [],

@@ -4,32 +4,32 @@ import { type NodeModelState, nodeNames, withNode } from './state'
 /** The safety properties, most serious first. A trace is labelled with the first property it violates. */
 const properties: { wrong: string; violated(state: NodeModelState): boolean }[] = [
   {
-    wrong: 'a lost sale: it was confirmed, and the node that leads does not have it',
+    wrong: 'lost sale: the leader is missing a confirmed sale',
     violated: state => state.missing === undefined && isSomeLost(state),
   },
   {
-    wrong: 'more is lost than the person was told',
+    wrong: 'more sales are lost than were reported to the operator',
     violated: state => state.missing !== undefined && isSomeLost(state),
   },
   {
-    wrong: 'a sale is there that the person was told to be lost',
+    wrong: 'a sale that was reported as lost reappears',
     violated: state => state.missing?.some(({ id }) => isInLeader(state, id)) ?? false,
   },
   {
-    wrong: 'a new sale has the revision of a lost one: a compare may fit by chance',
+    wrong: 'a new sale reuses the revision of a lost one, so a stale comparison could succeed',
     violated: ({ confirmed, missing = [] }) =>
       missing.some(lost => confirmed.some(({ id, revision }) => id > lost.id && revision === lost.revision)),
   },
   {
-    wrong: 'a node voted twice in one term',
+    wrong: 'a node votes twice in one term',
     violated: ({ votedTwice }) => votedTwice,
   },
   {
-    wrong: 'a person is asked, and enough nodes have all they ever wrote',
+    wrong: 'the operator is prompted although a quorum of nodes is intact',
     violated: state => state.application === 'asks' && couldServe(state),
   },
   {
-    wrong: 'a node runs that the cluster does not count on',
+    wrong: 'a running node is not a member of the cluster',
     violated: state =>
       state.leader !== undefined &&
       nodeNames.some(name => {
@@ -38,7 +38,7 @@ const properties: { wrong: string; violated(state: NodeModelState): boolean }[] 
       }),
   },
   {
-    wrong: 'selling waits for ever, and nobody is asked',
+    wrong: 'sales are blocked indefinitely and the operator is not prompted',
     violated: state => state.isInVain,
   },
 ]

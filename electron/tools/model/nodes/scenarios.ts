@@ -13,17 +13,17 @@ export interface NodeScenario {
 
 export const scenarios: readonly NodeScenario[] = [
   {
-    title: 'the power is cut, and a disk is lost',
+    title: 'the power fails and a disk is lost',
     needs: ['majorityEnough'],
     faults: { powerCuts: 1, lostDisks: ['node-2'] },
   },
   {
-    title: 'a node dies and loses its disk, and then another one dies',
+    title: 'a node crashes and loses its disk, and then another node crashes',
     needs: ['restartChecked'],
     faults: { deaths: ['node-2', 'node-1'], lostDisks: ['node-2'] },
   },
   {
-    title: 'nodes die one after the other, and one loses its disk',
+    title: 'nodes crash in turn and one loses its disk',
     needs: ['newMember'],
     faults: { sales: 0, deaths: ['node-1', 'node-1', 'node-2'], lostDisks: ['node-2'] },
   },
@@ -33,24 +33,25 @@ export const scenarios: readonly NodeScenario[] = [
     faults: { powerCuts: 1, lostDisks: ['node-1', 'node-2', 'node-3'] },
   },
   {
-    title: 'a disk is lost, and another one as soon as the first is replaced',
+    title: 'a second disk is lost just after the first is replaced',
     needs: ['silenceAsked', 'votesLate'],
     faults: { powerCuts: 2, lostDisks: ['node-1', 'node-3'] },
   },
   {
-    title: 'a disk is put back as it was before, and another one is lost',
+    title: 'one disk is rolled back and another is lost',
     needs: ['reachedCompared'],
     faults: { notes: 1, powerCuts: 1, olderCopies: ['node-2'], lostDisks: ['node-1'] },
   },
   {
-    title: 'a disk is put back as it was a moment ago',
+    title: 'a disk is rolled back to a very recent copy',
     needs: ['furthestFirst'],
     faults: { powerCuts: 1, olderCopies: ['node-2'], unnotedCopies: true },
   },
   {
-    title: 'a disk is put back as it was when its node led, and nobody followed; another one is lost',
+    title:
+      "a former leader's disk is rolled back to a copy with unreplicated entries, and another disk is lost",
     needs: ['reachedTerm'],
-    given: ['node-1 writes sale 1', "node-1's disk is copied", 'node-1 dies', 'node-1 is started'],
+    given: ['node-1 writes sale 1', "node-1's disk is copied", 'node-1 crashes', 'node-1 is started'],
     faults: {
       sales: 2,
       notes: 1,
@@ -61,38 +62,38 @@ export const scenarios: readonly NodeScenario[] = [
     },
   },
   {
-    title: 'a disk is put back that was replaced',
+    title: 'a replaced disk is reinstalled',
     needs: ['memberCompared'],
     given: [
       "node-2's disk is copied",
-      'node-2 dies',
+      'node-2 crashes',
       'node-2 loses its disk',
       'node-2 is removed from the cluster',
-      'node-3 writes what node-1 has',
-      'node-2 comes back empty',
+      'node-3 replicates the log of node-1',
+      'node-2 rejoins with an empty disk',
     ],
     faults: { powerCuts: 1, deaths: ['node-2'], lostDisks: ['node-2'], olderCopies: ['node-2'] },
   },
   {
-    title: 'two disks are lost, and a person decides',
+    title: 'two disks are lost and the operator recovers the cluster',
     needs: ['wholeOnly', 'memberNoted', 'tailKept', 'revisionsSkipped'],
     faults: { sales: 2, powerCuts: 1, lostDisks: ['node-1', 'node-2'] },
   },
   {
-    title: 'a person goes on with a node that is behind, and another one knows more',
+    title: 'the operator recovers from a lagging node although another has newer data',
     needs: ['othersKeptOut', 'notesRenewed'],
     given: [
       "node-2's disk is copied",
-      'node-1 dies',
+      'node-1 crashes',
       'node-3 is elected by node-2',
-      'node-2 writes what node-3 has',
+      'node-2 replicates the log of node-3',
       'node-3 writes sale 1',
-      'node-2 writes what node-3 has',
-      'how far the nodes are is noted',
-      'the power is cut',
-      'node-2 gets the older copy of its disk back',
+      'node-2 replicates the log of node-3',
+      "the nodes' log positions are recorded",
+      'the power fails',
+      "node-2's disk is rolled back to the earlier copy",
       'node-1 loses its disk',
-      'the application starts, and asks a person',
+      'the application starts and prompts the operator',
     ],
     faults: {
       sales: 2,
@@ -104,14 +105,14 @@ export const scenarios: readonly NodeScenario[] = [
     },
   },
   {
-    title: 'two nodes are damaged, and the third outlives the application',
+    title: 'two nodes are damaged and the third outlives the application',
     needs: ['leftoversEnded'],
     given: [
       "node-2's disk is copied",
       'node-1 writes sale 1',
-      'node-2 writes what node-1 has',
-      'node-3 writes what node-1 has',
-      'how far the nodes are is noted',
+      'node-2 replicates the log of node-1',
+      'node-3 replicates the log of node-1',
+      "the nodes' log positions are recorded",
     ],
     faults: {
       notes: 1,
@@ -129,14 +130,15 @@ export const scenarios: readonly NodeScenario[] = [
  */
 export const beyondTheRules: readonly NodeScenario[] = [
   {
-    title: 'a disk is put back as it was a moment ago, and another one is lost',
+    title: 'a disk is rolled back to a very recent copy and another is lost',
     needs: [],
     faults: { powerCuts: 1, olderCopies: ['node-2'], unnotedCopies: true, lostDisks: ['node-1'] },
   },
   {
-    title: 'a disk is put back as it was a moment ago, and the leader dies before that node has caught up',
+    title:
+      'a disk is rolled back to a very recent copy and the leader crashes before that node has caught up',
     needs: [],
-    given: ["node-2's disk is copied", 'node-1 writes sale 1', 'node-2 writes what node-1 has'],
+    given: ["node-2's disk is copied", 'node-1 writes sale 1', 'node-2 replicates the log of node-1'],
     faults: { deaths: ['node-2', 'node-1'], olderCopies: ['node-2'], unnotedCopies: true },
   },
 ]

@@ -23,15 +23,15 @@ export function stepsFrom(state: NodeModelState, keeps: NodeRuleFilter): ModelSt
   for (const name of nodeNames) {
     if (state.nodes[name].runs) stepsOfRunning(state, name, keeps, add)
     else stepsOfEnded(state, name, keeps, add)
-    add(`a person goes on with ${name}`, goOnFrom(state, name, keeps))
+    add(`the operator recovers the cluster from ${name}`, goOnFrom(state, name, keeps))
   }
   const { sales, notes, powerCuts, kills } = state.left
   if (state.leader && sales > 0) add(...sell(state))
-  if (notes > 0) add('how far the nodes are is noted', noteReached(spent(state, { notes: notes - 1 })))
+  if (notes > 0) add("the nodes' log positions are recorded", noteReached(spent(state, { notes: notes - 1 })))
   if (powerCuts > 0 && state.application === 'runs')
-    add('the power is cut', powerCut(spent(state, { powerCuts: powerCuts - 1 })))
+    add('the power fails', powerCut(spent(state, { powerCuts: powerCuts - 1 })))
   if (kills > 0 && state.application === 'runs')
-    add('the application is killed; its nodes live on', {
+    add('the application is killed but its nodes keep running', {
       ...spent(state, { kills: kills - 1 }),
       application: 'off',
     })
@@ -64,26 +64,26 @@ function sell(state: NodeModelState): [string, NodeModelState] {
 }
 
 function stepsOfRunning(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter, add: AddNodeStep) {
-  add(`${name} writes what ${state.leader} has`, follow(state, name))
+  add(`${name} replicates the log of ${state.leader}`, follow(state, name))
   if (!state.leader) {
     for (const supporters of partiesOf(name))
       add(`${name} is elected by ${supporters[0] ?? 'itself'}`, elect(state, name, supporters))
   }
-  add(`${name} gets its vote`, getVote(state, name, keeps))
+  add(`${name} is promoted to a voting node`, getVote(state, name, keeps))
   const dying = hit(state, 'deaths', name)
-  add(`${name} dies`, dying && endNode(dying, name))
+  add(`${name} crashes`, dying && endNode(dying, name))
   copied(state, name, add)
 }
 
 function stepsOfEnded(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter, add: AddNodeStep) {
   if (isAmongFirst(state, name, keeps)) add(`${name} is started`, startNode(state, name, keeps))
   add(`${name} is removed from the cluster`, removeMember(state, name, keeps))
-  add(`${name} comes back empty`, comeBack(state, name, keeps))
+  add(`${name} rejoins with an empty disk`, comeBack(state, name, keeps))
   const losing = hit(state, 'lostDisks', name)
   add(`${name} loses its disk`, losing && damaged(losing, name, undefined))
   const { copy } = state
   if (copy?.of === name && (copy.isOutdated || state.left.unnotedCopies))
-    add(`${name} gets the older copy of its disk back`, {
+    add(`${name}'s disk is rolled back to the earlier copy`, {
       ...damaged(state, name, copy.disk),
       copy: undefined,
     })
@@ -99,7 +99,7 @@ function copied(state: NodeModelState, name: NodeName, add: AddNodeStep) {
 /** All eligible nodes start together, except that one node may be late. */
 function stepsOfStart(state: NodeModelState, keeps: NodeRuleFilter, add: AddNodeStep) {
   const begun = startApplication(state, keeps)
-  if (begun.application === 'asks') return add('the application starts, and asks a person', begun)
+  if (begun.application === 'asks') return add('the application starts and prompts the operator', begun)
   const startable = nodeNames.filter(
     name => isAmongFirst(begun, name, keeps) && startNode(begun, name, keeps),
   )

@@ -20,22 +20,22 @@ interface Property {
 /** Most serious first. A trace is labelled with the first property it violates. */
 const properties: Property[] = [
   {
-    wrong: 'oversale: two orders have the same seat',
+    wrong: 'double sale: two orders have the same seat',
     violated(_after, _before, orders) {
       const sold = orders.flatMap(([, order]) => order.lines)
       return new Set(sold).size < sold.length
     },
   },
   {
-    wrong: 'a lost sale: an order without its seat',
+    wrong: 'lost sale: an order is missing one of its seats',
     violated: (state, _before, orders) => orders.some(([id, order]) => isWithoutSeat(state, id, order)),
   },
   {
-    wrong: 'a lost paid sale: the card was charged, and the seat is not kept',
+    wrong: 'lost paid sale: the card was charged but the seat was released',
     violated: state => Object.keys(state.charged).some(id => isChargedInVain(state, id)),
   },
   {
-    wrong: 'sold, and a card of it was never charged',
+    wrong: 'an order is marked as sold although one of its cards was never charged',
     violated: (state, _before, orders) =>
       orders.some(
         ([id, { status, charged }]) =>
@@ -45,14 +45,14 @@ const properties: Property[] = [
       ),
   },
   {
-    wrong: 'a doubled sale: one customer, two orders',
+    wrong: 'duplicate order: one purchase creates two orders',
     violated(_after, _before, orders) {
       const customers = orders.map(([id]) => id.split('#')[0])
       return new Set(customers).size < customers.length
     },
   },
   {
-    wrong: 'more refunded than paid, or a refund made twice',
+    wrong: 'refunds exceed the amount paid, or a refund is issued twice',
     violated: (state, _before, orders) =>
       orders.some(
         ([id, { refunded }]) =>
@@ -60,14 +60,14 @@ const properties: Property[] = [
       ),
   },
   {
-    wrong: 'a voucher used too often',
+    wrong: 'a voucher is redeemed too many times',
     violated(_after, _before, orders) {
       const uses = orders.filter(([, order]) => order.voucher && order.lines.length > 0)
       return uses.length > 1
     },
   },
   {
-    wrong: 'a false word: told as sold, and it is not',
+    wrong: 'a failed sale is reported as successful',
     violated: state =>
       someWord(state, 'made', id => {
         const order = orderOf(state, id)
@@ -75,7 +75,7 @@ const properties: Property[] = [
       }),
   },
   {
-    wrong: 'a false word: told as not sold, and it is',
+    wrong: 'a committed sale is reported as failed',
     violated: state =>
       someWord(state, 'not made', id => {
         const order = orderOf(state, id)
@@ -83,15 +83,15 @@ const properties: Property[] = [
       }),
   },
   {
-    wrong: 'a false word: told as done, and it is not',
+    wrong: 'a failed operation is reported as successful',
     violated: state => someWord(state, 'done', id => id !== 'cancellation' && !isInOrder(state, id)),
   },
   {
-    wrong: 'a false word: told as not done, and it is',
+    wrong: 'a committed operation is reported as failed',
     violated: state => someWord(state, 'not done', id => isInOrder(state, id)),
   },
   {
-    wrong: 'a false word: other seats named than the order has',
+    wrong: 'the reported seats differ from those in the order',
     violated: (after, before) =>
       terminalNames.some(name =>
         Object.entries(after.tills[name].toldSeats).some(
@@ -102,42 +102,42 @@ const properties: Property[] = [
       ),
   },
   {
-    wrong: 'two sales with one number',
+    wrong: 'two orders have the same number',
     violated(_after, _before, orders) {
       const numbers = orders.map(([, order]) => order.number)
       return new Set(numbers).size < numbers.length
     },
   },
   {
-    wrong: 'sold past: at a price that was no longer asked, or after the sale was closed',
+    wrong: 'a seat is sold at an outdated price or after sales have closed',
     violated: (_after, before, orders) => soldPast(orders, before),
   },
   {
-    wrong: 'held past: at a price that was no longer asked, or after the sale was closed',
+    wrong: 'a seat is held at an outdated price or after sales have closed',
     violated: (after, before) => heldPast(after, before),
   },
   {
-    wrong: 'sold after the manager was told that the event is cancelled',
+    wrong: 'a seat is sold after the event was reported as cancelled',
     violated: (_after, before, orders) =>
       terminalNames.some(name => before.tills[name].told.cancellation === 'done') &&
       orders.some(([id]) => !orderOf(before, id)),
   },
   {
-    wrong: 'let go early: before the end, by the clock of another terminal',
+    wrong: "a seat is released before the deadline has passed on every terminal's clock",
     violated: (after, before) =>
       after.past.length < terminalNames.length &&
       Object.keys(before.keys).some(name => isTimed(before, name) && isLetGo(after, name)),
   },
   {
-    wrong: 'a false word: let go, and held again for nobody',
+    wrong: 'a basket that was reported as released still holds seats',
     violated: state => someWord(state, 'let go', name => read(state, 'basket', name) !== undefined),
   },
   {
-    wrong: 'a false word: a hold that was promised is ended by another terminal',
+    wrong: 'a confirmed hold is lost when another terminal revokes its lease',
     violated: state => state.promiseBroken,
   },
   {
-    wrong: 'a seat held for nobody, on a lease that is used on',
+    wrong: 'an orphaned hold remains on a lease that is still in use',
     violated: state => Object.keys(state.keys).some(name => isForgotten(state, name)),
   },
 ]

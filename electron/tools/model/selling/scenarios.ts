@@ -40,7 +40,7 @@ const blocked = (slot: number, owner: string): Record<string, ModelValue> => ({
 
 export const scenarios: readonly SellingScenario[] = [
   {
-    title: 'two tills want one seat',
+    title: 'two tills compete for one seat',
     needs: ['claimAbsent'],
     requests: [
       w.hold('A', 1),
@@ -53,13 +53,13 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1 },
   },
   {
-    title: 'a seat is dropped, and the answer is lost',
+    title: 'a seat is removed from a basket and the response is lost',
     needs: ['ownerCompared', 'ownerWritten'],
     requests: [w.hold('A', 1, 2), w.drop('A', 2), w.commit('A', 'anna'), w.sellAtOnce('B', 'bert', 2)],
     faults: { silences: 2 },
   },
   {
-    title: 'a basket grows while leases end',
+    title: 'seats are added to a basket while leases expire',
     needs: ['basketKeepsLease', 'basketIdOnce', 'doubtfulLeaseDropped'],
     requests: [
       w.hold('A', 1),
@@ -71,13 +71,13 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, leaseEnds: 1 },
   },
   {
-    title: 'a basket is let go',
+    title: 'a basket is released',
     needs: ['letGoEndsLease'],
     requests: [w.hold('A', 1), w.drop('A', 1), w.hold('A', 2), w.sellAtOnce('B', 'bert', 1)],
     faults: { silences: 2, resends: 1, leaseEnds: 1 },
   },
   {
-    title: 'a supervisor frees a seat of a basket',
+    title: 'a supervisor releases a seat from a basket',
     needs: ['supervisorKeepsLease'],
     requests: [
       w.hold('A', 1, 2),
@@ -101,13 +101,13 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, leaseEnds: 1 },
   },
   {
-    title: 'a sale without an answer',
+    title: 'a sale times out',
     needs: ['tombstone', 'resendClearsNothing', 'orderAbsent', 'journalFirst', 'recoverySettles'],
     requests: [w.sellAtOnce('A', 'anna', 1), w.sellAtOnce('A', 'anna', 1), w.hold('B', 1), w.drop('B', 1)],
     faults: { silences: 1, resends: 1, crashes: 1 },
   },
   {
-    title: 'a basket paid without an answer',
+    title: 'the sale of a basket times out',
     needs: ['saleOffLease'],
     requests: [
       w.hold('A', 1),
@@ -119,7 +119,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, resends: 1, crashes: 1, leaseEnds: 1 },
   },
   {
-    title: 'a sale is tried again with a basket',
+    title: 'a sale is retried with a basket',
     needs: ['deadByOwnCompare'],
     requests: [
       w.sellAtOnce('A', 'anna', 1),
@@ -131,7 +131,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, leaseEnds: 1 },
   },
   {
-    title: 'a customer is served again',
+    title: 'a sale is retried with a different seat',
     needs: ['oneIdForASale', 'tellsTheOrder', 'ledgerCompared'],
     requests: [
       w.sellAtOnce('A', 'anna', 1),
@@ -142,7 +142,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, resends: 1 },
   },
   {
-    title: 'one ticket of two is refunded, at two tills',
+    title: 'two tills each refund a ticket from the same order',
     needs: ['orderCompared', 'fence', 'operationOnce'],
     given: given('anna', orderOf([1, 2])),
     requests: [
@@ -154,7 +154,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, resends: 1 },
   },
   {
-    title: 'a reservation is collected at two tills, or runs out',
+    title: 'a reservation is collected at two tills or expires',
     needs: ['orderCompared', 'doneById'],
     given: given('anna', orderOf([1], { status: 'reserved' })),
     requests: [
@@ -180,7 +180,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, leaseEnds: 1, crashes: 1 },
   },
   {
-    title: 'two friends collect a reservation, half by card each',
+    title: 'payment for a reservation is split between two cards',
     needs: ['wordNamesCard'],
     given: given('anna', orderOf([1], { status: 'reserved' })),
     requests: [
@@ -219,7 +219,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1 },
   },
   {
-    title: 'a voucher for one use',
+    title: 'two tills redeem a single-use voucher',
     needs: ['voucherCompared', 'voucherInCommit'],
     requests: [
       w.hold('A', 1),
@@ -231,7 +231,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, crashes: 1 },
   },
   {
-    title: 'a voucher is given back',
+    title: 'a refund reinstates a voucher',
     needs: ['voucherBackInRefund'],
     given: { ...given('anna', orderOf([1], { voucher: true })), [key.voucher]: { is: 'voucher', uses: 1 } },
     requests: [
@@ -244,7 +244,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, resends: 1 },
   },
   {
-    title: 'a block is lifted twice',
+    title: 'a block is removed twice',
     needs: ['blockCompared'],
     given: blocked(1, 'house'),
     requests: [
@@ -257,7 +257,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 2 },
   },
   {
-    title: 'a timed block ends, and one clock is ahead',
+    title: 'a timed block expires while one clock is ahead',
     needs: ['releaseOnAllClocks'],
     given: blocked(1, timedBlock),
     requests: [
@@ -283,7 +283,7 @@ export const scenarios: readonly SellingScenario[] = [
     faults: { silences: 1, leaseEnds: 1 },
   },
   {
-    title: 'a group is held in steps',
+    title: "a group's seats are held in several steps",
     needs: ['groupInOne'],
     requests: [
       w.hold('A', 1),

@@ -50,15 +50,15 @@ function stepsOfTerminal(
   const { left } = state
   const till = state.tills[by]
   if (till.status === 'crashed') {
-    add(`${by} starts again and reads its journal`, restarted(state, by))
+    add(`${by} restarts and reads its journal`, restarted(state, by))
     return
   }
   if (left.crashes > 0) add(`${by} crashes`, crashed(state, by), { ...left, crashes: left.crashes - 1 })
   const { waiting } = till
   if (waiting) {
-    add(`the cluster answers “${waiting.says}”`, answered(state, by, keeps))
+    add(`the cluster responds to “${waiting.says}”`, answered(state, by, keeps))
     if (left.silences > 0)
-      add(`“${waiting.says}” has no answer; it may still arrive`, unanswered(state, by, keeps), {
+      add(`“${waiting.says}” times out but may still be applied`, unanswered(state, by, keeps), {
         ...left,
         silences: left.silences - 1,
       })
@@ -66,16 +66,15 @@ function stepsOfTerminal(
   }
   if (till.unanswered && left.resends > 0)
     add(
-      `${by} sends “${till.unanswered.says}” again`,
+      `${by} resends “${till.unanswered.says}”`,
       withTill(state, by, { waiting: till.unanswered, unanswered: undefined }),
       { ...left, resends: left.resends - 1 },
     )
   for (const matter of till.unsettled)
-    add(`${by} settles ${idOf(matter)}`, settling(state, by, matter, keeps))
+    add(`${by} resolves the outcome of “${idOf(matter)}”`, settling(state, by, matter, keeps))
   if (till.status === 'recovering' && till.unsettled.length === 0)
-    add(`${by} has recovered: what it has not told was not made`, recovered(state, by))
-  if (till.basket?.outcomeUnknown)
-    add(`${by} makes certain of its basket`, fencing(state, by, till.basket, keeps))
+    add(`${by} finishes recovery and reports any remaining requests as failed`, recovered(state, by))
+  if (till.basket?.outcomeUnknown) add(`${by} fences its basket`, fencing(state, by, till.basket, keeps))
   for (const lease of till.dropped)
     if (till.basket?.lease !== lease && state.leases.includes(lease))
       add(`${by} revokes its lease ${lease}`, revoked(state, by, lease))
@@ -84,17 +83,17 @@ function stepsOfTerminal(
 function stepsOfTheWorld(state: SellingModelState, add: AddSellingStep) {
   const { left } = state
   for (const message of state.late)
-    add(`the late “${message.says}” is carried out`, {
+    add(`the delayed request “${message.says}” reaches the cluster`, {
       ...carryOut(state, message.txn).state,
       late: state.late.filter(other => other !== message),
     })
   if (left.leaseEnds > 0)
     for (const lease of state.leases)
-      add(`lease ${lease} ends`, endLease(state, lease), { ...left, leaseEnds: left.leaseEnds - 1 })
+      add(`lease ${lease} expires`, endLease(state, lease), { ...left, leaseEnds: left.leaseEnds - 1 })
   for (const [order, word] of Object.entries(state.device)) {
     if (word !== 'asked') continue
     for (const last of ['paid', 'declined'] as const)
-      add(`the device says “${last}” for ${order}`, {
+      add(`the card reader reports “${last}” for ${order}`, {
         ...state,
         device: { ...state.device, [order]: last },
       })
@@ -116,7 +115,7 @@ function settling(
   const txn =
     matter.operation && order ? fenceOrderTxn(state, matter.order, order) : tombstoneTxn(matter.order)
   return withTill(state, by, {
-    waiting: { says: `settle ${idOf(matter)}`, txn, purpose: { step: 'settle', matter } },
+    waiting: { says: `resolve the outcome of ${idOf(matter)}`, txn, purpose: { step: 'settle', matter } },
     unanswered: undefined,
   })
 }
@@ -129,7 +128,7 @@ const fencing = (
 ): SellingModelState =>
   withTill(state, by, {
     waiting: {
-      says: `make certain of basket ${basket.id}`,
+      says: `fence basket ${basket.id}`,
       txn: fenceBasketTxn(keeps, basket),
       purpose: { step: 'basket', after: basket, opens: false },
     },

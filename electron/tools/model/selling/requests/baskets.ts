@@ -59,7 +59,7 @@ export function hold(by: TerminalName, ...slots: number[]): ModelRequest {
 /** Removes slots from the terminal's basket. Removing all slots releases the basket. */
 export function drop(by: TerminalName, ...slots: number[]): ModelRequest {
   return {
-    says: `${by} drops ${seats(slots)}`,
+    says: `${by} removes ${seats(slots)} from its basket`,
     begin(state, keeps) {
       const basket = certainBasket(state, by)
       if (!basket || !slots.every(slot => basket.lines.includes(slot))) return undefined
@@ -76,7 +76,7 @@ export function drop(by: TerminalName, ...slots: number[]): ModelRequest {
 /** Moves the other terminal's basket to this one, through a supervisor's action or a recall. */
 export function takeOver(by: TerminalName, from: string): ModelRequest {
   return {
-    says: `${by} takes basket ${from} over`,
+    says: `${by} takes over basket ${from}`,
     begin(state, keeps) {
       const entry = state.keys[key.basket(from)]
       if (!isIdle(state, by) || state.tills[by].basket || entry?.value.is !== 'basket') return undefined
@@ -94,7 +94,7 @@ export function takeOver(by: TerminalName, from: string): ModelRequest {
 }
 
 export const freeOne = (by: TerminalName, basket: string, slot: number): ModelRequest =>
-  plain(by, `frees seat ${slot} of basket ${basket}, as a supervisor`, (state, keeps) => {
+  plain(by, `releases seat ${slot} from basket ${basket} as a supervisor`, (state, keeps) => {
     const entry = state.keys[key.basket(basket)]
     return entry?.value.is === 'basket' && entry.value.lines.includes(slot)
       ? freeTxn(keeps, basket, entry, entry.value.lines, slot)

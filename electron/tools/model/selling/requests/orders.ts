@@ -46,7 +46,7 @@ function operation(
       const txn = basket
         ? exchangeTxn(keeps, state, order, after, basket)
         : operationTxn(keeps, state, { id: order, after, freed, voucherBack: voucherBack && !loose })
-      const next = loose ? notice('… and gives the voucher back', looseVoucherTxn(state, -1)) : undefined
+      const next = loose ? notice('… and reinstates the voucher', looseVoucherTxn(state, -1)) : undefined
       return send(begun(state, by, matter, keeps), by, {
         says,
         txn,
@@ -58,7 +58,7 @@ function operation(
 
 /** Refunds one ticket and releases its seat. */
 export const refundOne = (by: TerminalName, order: string): ModelRequest =>
-  operation(by, 'refund', order, `${by} refunds one ticket of ${order}`, before => {
+  operation(by, 'refund', order, `${by} refunds one ticket from ${order}'s order`, before => {
     const [slot, ...lines] = before.lines
     if (slot === undefined || before.status !== 'sold') return undefined
     const refunded = [...before.refunded, `refund of ${order} by ${by}`]
@@ -66,26 +66,21 @@ export const refundOne = (by: TerminalName, order: string): ModelRequest =>
   })
 
 export const collect = (by: TerminalName, order: string): ModelRequest =>
-  operation(by, 'collect', order, `${by} collects the reservation ${order}`, before =>
+  operation(by, 'collect', order, `${by} takes payment for ${order}'s reservation`, before =>
     before.status === 'reserved' ? { after: { ...before, status: 'sold' } } : undefined,
   )
 
 /** Releases an expired reservation. */
 export const expire = (by: TerminalName, order: string): ModelRequest =>
-  operation(
-    by,
-    'expiry',
-    order,
-    `${by} lets the reservation ${order} go: its time is over`,
-    (before, state, keeps) =>
-      before.status === 'reserved' && timeIsOver(state, by, keeps)
-        ? { after: { ...before, status: 'released', lines: [] }, freed: before.lines }
-        : undefined,
+  operation(by, 'expiry', order, `${by} releases ${order}'s expired reservation`, (before, state, keeps) =>
+    before.status === 'reserved' && timeIsOver(state, by, keeps)
+      ? { after: { ...before, status: 'released', lines: [] }, freed: before.lines }
+      : undefined,
   )
 
 /** Settles a card payment according to the device's result. */
 export function settlePayment(by: TerminalName, order: string): ModelRequest {
-  const says = `${by} settles the payment of ${order}`
+  const says = `${by} settles ${order}'s payment`
   const onOrder = operation(by, 'settlement', order, says, (before, state, keeps) => {
     if (before.status !== 'paying') return undefined
     const word = state.device[order]
@@ -108,13 +103,13 @@ export const cardsOf = (order: string) => [order, `${order}, second card`] as co
 
 /** Collects a reservation with two cards. The order then waits for the card results and no longer expires. */
 export const collectByCards = (by: TerminalName, order: string): ModelRequest =>
-  operation(by, 'collection', order, `${by} collects the reservation ${order} with two cards`, before =>
+  operation(by, 'collection', order, `${by} starts a two-card payment for ${order}'s reservation`, before =>
     before.status === 'reserved' ? { after: { ...before, status: 'paying', charged: 0 } } : undefined,
   )
 
 /** Asks the device to charge the outstanding card. */
 export const askDevice = (by: TerminalName, order: string): ModelRequest => ({
-  says: `${by} asks the device for the open card of ${order}`,
+  says: `${by} asks the card reader to charge the next card for ${order}`,
   begin(state) {
     const stored = read(state, 'order', key.order(order))
     const card = stored?.status === 'paying' ? cardsOf(order)[stored.charged ?? 0] : undefined
@@ -133,7 +128,7 @@ export const sayCharged = (by: TerminalName, order: string, card: 'first' | 'sec
     by,
     `${card}-word`,
     order,
-    `${by} says that the ${card} card of ${order} is charged`,
+    `${by} records that ${order}'s ${card} card was charged`,
     (before, state, keeps) => {
       const { status, charged = 0 } = before
       const about = card === 'first' ? 0 : 1
@@ -149,7 +144,7 @@ export const exchange = (by: TerminalName, order: string): ModelRequest =>
     by,
     'exchange',
     order,
-    `${by} exchanges the seats of ${order} for its basket`,
+    `${by} exchanges ${order}'s seats for those in its basket`,
     (before, state, keeps) => {
       const basket = certainBasket(state, by)
       if (before.status !== 'sold' || !basket || basket.lines.length !== before.lines.length) return undefined

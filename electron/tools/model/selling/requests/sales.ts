@@ -32,7 +32,7 @@ function saleId(
 /** Pays for the basket. */
 export function commit(by: TerminalName, customer: string, request: SaleRequest = {}): ModelRequest {
   const { voucher = false, status = 'sold' } = request
-  const how = { sold: 'sells', reserved: 'reserves', paying: 'asks the card device for' }[status]
+  const how = { sold: 'sells', reserved: 'reserves', paying: 'starts a card payment to sell' }[status]
   return {
     says: `${by} ${how} its basket to ${customer}${voucher ? ' with the voucher' : ''}`,
     begin(state, keeps) {
@@ -64,7 +64,7 @@ export function commit(by: TerminalName, customer: string, request: SaleRequest 
       const next = loose
         ? looseRest(sale, txn, basket)
         : voucher && !keeps('voucherInCommit')
-          ? notice('… and spends the voucher', looseVoucherTxn(state, 1))
+          ? notice('… and redeems the voucher', looseVoucherTxn(state, 1))
           : undefined
       return send(waiting, by, {
         says: this.says,
@@ -86,13 +86,13 @@ const voucherLeft = (state: SellingModelState) => read(state, 'voucher', key.vou
 function looseRest(sale: ModelSale, first: ModelTxn, basket: ModelBasket): ModelMessage | undefined {
   const order = first.put.find(({ value }) => value.is === 'order')?.value
   return order?.is === 'order'
-    ? notice('… and the rest of the group', restOfGroupTxn(sale, order, basket))
+    ? notice('… and commits the rest of the group', restOfGroupTxn(sale, order, basket))
     : undefined
 }
 
 export function sellAtOnce(by: TerminalName, customer: string, ...slots: number[]): ModelRequest {
   return {
-    says: `${by} sells ${seats(slots)} at once to ${customer}`,
+    says: `${by} sells ${seats(slots)} to ${customer} without a basket`,
     begin(state, keeps) {
       const type = typeOf(state)
       const id = isIdle(state, by) ? saleId(state, by, customer, keeps) : undefined

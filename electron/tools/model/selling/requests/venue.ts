@@ -6,13 +6,13 @@ export const block = (by: TerminalName, slot: number): ModelRequest =>
   plain(by, `blocks seat ${slot}`, state => (isBlocked(state, slot) ? undefined : blockTxn(slot)))
 
 export const unblock = (by: TerminalName, slot: number): ModelRequest =>
-  plain(by, `lifts the block of seat ${slot}`, (state, keeps) =>
+  plain(by, `unblocks seat ${slot}`, (state, keeps) =>
     isBlocked(state, slot) ? unblockTxn(keeps, state, slot) : undefined,
   )
 
 /** Releases an expired block. */
 export const releaseBlock = (by: TerminalName, slot: number): ModelRequest =>
-  plain(by, `lifts the block of seat ${slot}: its time is over`, (state, keeps) =>
+  plain(by, `removes the expired block on seat ${slot}`, (state, keeps) =>
     isBlocked(state, slot) && timeIsOver(state, by, keeps) ? unblockTxn(keeps, state, slot) : undefined,
   )
 
@@ -27,7 +27,7 @@ export const changePrice = (by: TerminalName): ModelRequest =>
 export const closeSale = (by: TerminalName): ModelRequest =>
   plain(
     by,
-    'cancels the event: nothing more is sold',
+    'cancels the event and closes sales',
     state => (typeOf(state)?.cancelled ? undefined : closeSaleTxn(state)),
     keeps => (keeps('cancelDeletesBaskets') ? undefined : 'cancellation'),
   )
@@ -35,7 +35,7 @@ export const closeSale = (by: TerminalName): ModelRequest =>
 export const freeBaskets = (by: TerminalName): ModelRequest =>
   plain(
     by,
-    'frees the baskets of the cancelled event',
+    'releases the baskets for the cancelled event',
     (state, keeps) =>
       typeOf(state)?.cancelled && keeps('cancelDeletesBaskets') ? freeBasketsTxn(state) : undefined,
     () => 'cancellation',
@@ -43,6 +43,6 @@ export const freeBaskets = (by: TerminalName): ModelRequest =>
 
 /** A terminal's clock passes the expiry time of the block or reservation. The clocks may do so in any order. */
 export const clockPasses = (by: TerminalName): ModelRequest => ({
-  says: `the clock of ${by} passes the end`,
+  says: `${by}'s clock passes the deadline`,
   begin: state => (state.past.includes(by) ? undefined : { ...state, past: [...state.past, by].sort() }),
 })

@@ -243,10 +243,7 @@ const rows = Object.entries(mayImport).map(([layer, allowed]) => ({
   },
 }))
 
-/**
- * A service's `index.ts` is its public API. A feature's `index.ts` is part of the initial bundle, so it must not export
- * screens.
- */
+/** A service's `index.ts` is its public API. A feature's is in the initial bundle, so it must not export screens. */
 const entryPoints = { 'electron/services': 'index\\.ts$', 'renderer/features': '' }
 
 const capabilityRules = Object.entries(capabilityOrder).flatMap(([home, names]) => [

@@ -27,19 +27,13 @@ export async function expectAccessible(page: Page, { isMain = false } = {}): Pro
   }
 }
 
-/**
- * Injects the axe script only if the page does not have it yet, because compiling its megabyte of code takes longer than
- * a check.
- */
+/** Injects the axe script only if it is missing, because compiling its megabyte of code takes longer than a check. */
 async function axeIn(page: Page): Promise<AxeBuilder> {
   const isThere = await page.evaluate(() => 'axe' in window)
   return new AxeBuilder({ page, ...(isThere && { axeSource: ';' }) })
 }
 
-/**
- * Waits for colour transitions to finish (a theme change, a button being enabled), so that intermediate colours are not
- * checked.
- */
+/** Waits for transitions (a theme change, a button being enabled), so that intermediate colours are not checked. */
 async function coloursArrived(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const transitions = document.getAnimations().filter(animation => animation instanceof CSSTransition)

@@ -26,10 +26,7 @@ export const shiftOf = ({ now, clockShiftMs = 0 }: TillDriverOptions): number =>
 /** The clock for a terminal that a spec runs in-process, alongside the test tills. */
 export const tillsClock: Clock = { ...systemClock, now: tillsNow }
 
-/**
- * Shifts the wall clock of the process or page that runs it. Durations are unaffected, because the application measures
- * them on the monotonic clock.
- */
+/** Shifts the wall clock of the calling process or page. Durations use the monotonic clock, so they are unaffected. */
 export function shiftClock(shiftMs: number): void {
   const realNow = Date.now
   Date.now = () => realNow() + shiftMs

@@ -1,7 +1,4 @@
-/**
- * `npm run figures:reload` measures how long a saved edit takes to reach the screen under `npm run dev`. It restores the
- * files afterwards.
- */
+/** `npm run figures:reload` times how long an edit takes to appear under `npm run dev`, then restores the files. */
 import { spawn } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { loadavg } from 'node:os'

@@ -1,9 +1,6 @@
 import type { Browser, Page } from '@playwright/test'
 
-/**
- * A trace of the page's main thread, in milliseconds. Durations are the thread's CPU time, so they exclude waiting for a
- * core on a busy machine.
- */
+/** A trace of the page's main thread, in milliseconds of CPU time, which excludes waiting for a core on a busy machine. */
 export interface Trace {
   /** The spans during which script ran, in order and without overlaps. */
   script: readonly TraceSpan[]

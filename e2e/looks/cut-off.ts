@@ -1,9 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/**
- * Text that does not fit. `spilled` text overflows its button or the window. `shortened` text ends in an ellipsis, which
- * the layout allows.
- */
+/** `spilled` text overflows its button or the window. `shortened` text ends in an ellipsis, which the layout allows. */
 export const cutOff = (page: Page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)

@@ -65,6 +65,7 @@ test('ticket emails wait for a mail server, show a bounce on their order, and ar
   expect(await server.taken('vera@example.test')).toBe(1)
 
   await settings.open('Email')
+  await expect(card.getByLabel('Outgoing server')).toHaveValue('127.0.0.1')
   await card.getByLabel('Outgoing server').fill('')
   await settings.save()
 })

@@ -40,10 +40,7 @@ function wordOf({ does }: MonkeyInput): string {
   return 'scan' in does ? `scan:${does.scan}` : 'node-dies'
 }
 
-/**
- * Formats presses so that a person can repeat them. A dot marks a look at the screen. Presses with no dot between them
- * follow without a pause.
- */
+/** Formats presses for a person to repeat. A dot marks a look at the screen; without one, there is no pause between presses. */
 export function inWords(presses: readonly MonkeyInput[]): string {
   const words: string[] = []
   for (const [n, press] of presses.entries()) {

@@ -37,10 +37,7 @@ const hastyMs = 50
 const patienceMs = 6_000
 /** An incorrect screen that has not changed for this long is considered final. */
 const surelyStillMs = 2_500
-/**
- * A screen that has not changed for this long has settled. This exceeds the time for which the page buffers rapid key
- * presses.
- */
+/** A screen has settled once it is unchanged for this long, which is longer than the page buffers rapid key presses. */
 const stillMs = 130
 /** How long after a node's death the till may report cluster trouble. */
 const shakenMs = 15_000

@@ -15,10 +15,7 @@ interface Since {
 
 const idOf = ({ clusterId, era: restoreEpoch }: Since) => restoreEpoch?.eraId ?? clusterId
 
-/**
- * Whether a till may have issued numbers that appear only on its printed documents. A host has the numbers of its hosted
- * terminals.
- */
+/** Whether a till may have issued numbers that appear only on paper. A host has the numbers of its hosted terminals. */
 function needsPaper(till: StoredTerminal, since: Since): boolean {
   if (till.hostedBy || since.era?.handedIn.includes(till.terminalId)) return false
   if (till.comparedWith === undefined) return till.isPaperDue === true
@@ -53,10 +50,7 @@ async function readTills({ connection, replica }: Uses<'connection' | 'replica'>
   return { tills, since: { clusterId, era: restoreEpochIn(replica.state) } }
 }
 
-/**
- * For each other till whose numbers must be read from printed documents, the transaction parts that record that this was
- * done.
- */
+/** The transaction parts that record that each other till's numbers were read from printed documents, where required. */
 export async function papersDue(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   gap?: StoredTerminal['gap'],

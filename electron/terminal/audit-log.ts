@@ -57,10 +57,7 @@ export interface AuditLog {
   latest(): Promise<SequencesSnapshot>
   /** Takes the last numbers and the end of the audit trail from the terminal's journal. */
   goOnAfter(numbers: LastSequenceNumbers, mark?: TrailMark): void
-  /**
-   * Returns the writes for `entry` and the sequences, along with the resulting sequences. `moved` already has the new
-   * numbers.
-   */
+  /** The writes for `entry` and the sequences, along with the resulting sequences. `moved` already has the new numbers. */
   record(moved: Sequences, entry: AuditLogEntry): { ops: Op[]; sequences: Sequences; record: AuditRecord }
   /** The end of the trail, if known for certain. */
   readonly mark: TrailMark | undefined

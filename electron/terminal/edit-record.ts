@@ -23,10 +23,7 @@ interface RecordEdit<Value> {
   operationId?: string | undefined
 }
 
-/**
- * The change to the record. A value of `undefined` removes it. Without an action nothing is written, unless `unrecorded`
- * is set.
- */
+/** A value of `undefined` removes the record. Without an action nothing is written, unless `unrecorded` is set. */
 export type RecordChange<Value> = { value: Value } & (
   | { action?: never; unrecorded?: true }
   | (AuditAction & EditExtras)

@@ -19,10 +19,7 @@ type AddCapabilities<List, Kind, Has> = List extends readonly [
     : AddCapabilities<Rest, Kind, Has>
   : Has
 
-/**
- * A terminal with the services and routes of its capabilities. Resolves to an error name if a capability is listed before
- * one it needs.
- */
+/** A terminal with its capabilities' services and routes, or an error name if a capability is listed before one it needs. */
 export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = AddCapabilities<
   Flat<List>,
   Kind,

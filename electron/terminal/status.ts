@@ -26,10 +26,7 @@ export interface StatusBoard {
   starting(doing: Message): void
   /** Reports why this terminal's own nodes failed to start. A user has to decide what to do. */
   notStarted(why: Message): void
-  /**
-   * Reports that no node admits this terminal; `nodes` has each node's reason. Without `nodes`, its access was
-   * permanently revoked.
-   */
+  /** Reports that no node admits this terminal, with each node's reason. Without `nodes`, its access was permanently revoked. */
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
   /** Reports the result of the latest check of this terminal's disk. */

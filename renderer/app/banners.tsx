@@ -89,10 +89,7 @@ function Clocks({ deviations: all }: { deviations: TerminalStatus['clockDeviatio
   )
 }
 
-/**
- * Reloading the window reconnects almost immediately, and such a brief outage does not justify a banner that shifts the
- * layout.
- */
+/** A reloaded window reconnects almost immediately, and such a brief outage does not justify a banner that shifts the layout. */
 const blinkMs = 600
 
 function Disconnected({ since }: { since: number }) {

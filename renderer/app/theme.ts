@@ -8,10 +8,7 @@ const systemIsDark = window.matchMedia('(prefers-color-scheme: dark)')
 
 export const useTheme = create<{ theme: Theme }>(() => ({ theme: storedTheme() }))
 
-/**
- * Applies the chosen theme to the page, and updates it when the choice or the system theme changes. Printouts always use
- * the light theme.
- */
+/** Keeps the page's theme in step with the user's choice and the system theme. Printouts always use the light theme. */
 export function applyTheme(): void {
   // Printing changes the system theme that the page sees, and this must not reapply the dark theme.
   let isPrinting = false

@@ -73,10 +73,7 @@ export interface SidePage {
   help: ManualPage
   /** For a page without a navigation entry, the path of the entry to highlight while it is open. */
   partOf?: string
-  /**
-   * A page without a navigation entry is reached only through links. It takes precedence over a page whose path pattern
-   * also matches it.
-   */
+  /** A page without an entry is reached only through links. It takes precedence over a page whose path pattern also matches. */
   entry?: OrderedContribution &
     Findable & {
       group: keyof LazyTexts['manageText']['groups']

@@ -22,10 +22,7 @@ export function recordingFor({ names = {}, hasBasket, change }: GalleryState): R
   return recording
 }
 
-/**
- * Each procedure's response in a given state. A function computes the response from the input; for a feed, the response
- * is its only item.
- */
+/** Each procedure's response in a state. A function computes it from the input; for a feed, the response is its only item. */
 export function answersIn(state: GalleryState): Record<string, unknown> {
   const { answers, seated, standing, basket, reports } = recordingFor(state)
   const user = answers['users.list'].find(({ role }) => role === (state.role ?? 'admin'))

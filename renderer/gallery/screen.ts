@@ -13,10 +13,7 @@ import { states } from './states'
 
 const procedures = contract as unknown as Record<string, Record<string, AnyContractProcedure>>
 
-/**
- * A fake connection with no terminal behind it. Each response is validated against the contract, so a stale recording
- * fails loudly.
- */
+/** A fake connection. Each response is validated against the contract, so a stale recording fails loudly. */
 function lineOf(answers: Record<string, unknown>): TransportConnection {
   async function call([domain = '', name = '']: readonly string[], input: unknown) {
     const known = answers[`${domain}.${name}`]

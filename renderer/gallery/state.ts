@@ -6,10 +6,7 @@ import type { Recording } from './recording'
 
 /** One state of one screen: the recording plus overrides. */
 export interface GalleryState {
-  /**
-   * The screen's path. `:seated` and `:standing` are the recorded events; `:order` and `:shift` are the recorded order
-   * and shift.
-   */
+  /** `:seated` and `:standing` are the recorded events; `:order` and `:shift` are the recorded order and shift. */
   path: string
   /** Shows the kiosk instead of the staff UI, with this customer using it. */
   guest?(recording: Recording): Partial<KioskState>

@@ -49,10 +49,7 @@ export function useCurrentBasket(): DisplayedBasket | undefined {
   return useBaskets(state => (basketId === undefined ? undefined : state.byId.get(basketId)))
 }
 
-/**
- * This page's last sale, or else a sale that the terminal recovered on restart. A recovered sale was paid, but its number
- * was never shown.
- */
+/** This page's last sale, or else one recovered on restart. A recovered sale was paid, but its number was never shown. */
 export function useLastSale(): LastSale | undefined {
   const own = useTill(state => state.lastSale)
   const recovered = useBaskets(state => state.recovered.at(-1))

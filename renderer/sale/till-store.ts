@@ -195,10 +195,7 @@ export const nextCustomer = {
   collector: undefined,
 }
 
-/**
- * Reads `name` from `memory`. A value that this version cannot parse is dropped, which is safe because the terminal
- * settles its own orders.
- */
+/** A value that this version cannot parse is dropped, which is safe because the terminal settles its own orders. */
 export function recalled<S extends z.ZodType>(
   memory: TillMemory,
   name: string,

@@ -12,10 +12,7 @@ import type { SeatDrawing } from './scene'
 const size = { width: 960, height: 560 }
 const fineness = 3
 
-/**
- * The whole seating plan for printing, at full page width. Drawn synchronously, because the browser prints without
- * waiting for a frame.
- */
+/** The whole seating plan at full page width. Drawn synchronously, because the browser prints without waiting for a frame. */
 export function PaperMap({ plan, grid, drawing }: { plan: SeatPlan; grid: GridIndex; drawing: SeatDrawing }) {
   const ref = useRef<HTMLCanvasElement>(null)
   useLayoutEffect(() => {

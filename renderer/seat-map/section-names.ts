@@ -6,10 +6,7 @@ import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
 
-/**
- * At this pitch (CSS pixels) and above, a name is no taller than a row. Below it, the name stops shrinking and needs more
- * room.
- */
+/** From this pitch (CSS pixels) up, a name is no taller than a row. Below it, the name stops shrinking and needs more room. */
 export const roomyPitch = 11
 /** Below this pitch (CSS pixels), no names are drawn between the sections. */
 export const leastPitch = 4

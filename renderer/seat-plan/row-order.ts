@@ -12,10 +12,7 @@ export function inRowOrder(section: Section, { seats, isTable }: Section['rows']
   return !isTable && first && last && runsBackwards(first, last) ? seats.toReversed() : seats
 }
 
-/**
- * Sorts a row's seats from left to right. A vertical row, such as one at the side of a round auditorium, is sorted from
- * top to bottom.
- */
+/** Sorts a row's seats from left to right, or from top to bottom if it is vertical, as at the side of a round auditorium. */
 function fromLeft(seats: readonly Seat[]): readonly Seat[] {
   const angle = directionOf(seats)
   const [across, down] = [Math.cos(angle), Math.sin(angle)]

@@ -28,20 +28,14 @@ export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }
 export const askAtCounter = (question: DrawerQuestion | undefined): void =>
   useDrawerQuestion.setState({ question })
 
-/**
- * At a till that joined after a restore, asks for the last numbers on its printed documents. @returns whether they must
- * be entered first
- */
+/** At a till that joined after a restore, asks for its last printed numbers. @returns whether they must be entered first */
 export function asksPaperFirst(): boolean {
   const isDue = useDrawers.getState()?.asksOwnPaperOf !== undefined
   if (isDue) askAtCounter({ is: 'paper' })
   return isDue
 }
 
-/**
- * Asks the user to start the shift that an order step needs. @returns whether a tray was inserted, so that the step can
- * be retried
- */
+/** Asks the user to start the shift that a step needs. @returns whether a tray was inserted, so that the step can be retried */
 export function askForShift(): Promise<boolean> {
   return new Promise(resolve => {
     askAtCounter({ is: 'shift', isStep: true, go: () => resolve(true) })

@@ -4,10 +4,7 @@ import { useTerminal } from './terminal'
 
 let wake = new AbortController()
 
-/**
- * Waits `ms` before a retry. Ends early when the page reconnects, a user signs in, or the terminal finds or loses its
- * cluster.
- */
+/** Waits `ms`, but ends early when the page reconnects, a user signs in, or the terminal finds or loses its cluster. */
 export function untilNextTry(ms: number): Promise<void> {
   return pause(ms, wake.signal)
 }

@@ -5,10 +5,7 @@ import type { SessionEnd, SessionStatus, SessionUser } from '#shared/users/sessi
 import { Disconnected, terminal } from '../transport'
 import { createTryIds } from './try-ids'
 
-/**
- * The sign-in state. `unknown` until the terminal has confirmed whether an earlier session is still valid. `why` is set
- * if the terminal ended the session.
- */
+/** `unknown` until the terminal confirms whether an earlier session is valid. `why` is set if the terminal ended the session. */
 export type SessionState =
   | { status: 'unknown' }
   | { status: 'signed-out'; why?: SessionEnd }

@@ -1,9 +1,6 @@
 import { newId } from '#shared/base/ids'
 
-/**
- * Generates request ids. A retry of the same request reuses its id, so it is never carried out twice. A different
- * request gets a new id.
- */
+/** A retry of the same request reuses its id, so it is never carried out twice. A different request gets a new id. */
 export function createTryIds() {
   let last: { asked: string; id: string } | undefined
   const ids = {

@@ -3,10 +3,7 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { type ConnectionState, useConnection } from '../transport'
 import { useTerminal } from './terminal'
 
-/**
- * Whether this till can sell now. If it cannot, includes the reason and, if known, since when (an instant or epoch
- * milliseconds).
- */
+/** Whether this till can sell now. If not, includes the reason and, if known, since when (an instant or epoch milliseconds). */
 export type SellingStatus =
   | { is: 'possible' }
   | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number | undefined }

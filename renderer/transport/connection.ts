@@ -16,10 +16,7 @@ export type ConnectionState =
 const firstRetryMs = 200
 const longestRetryMs = 2_000
 
-/**
- * Runs on a new line before other callers may use it, for example to resume the session. If it rejects, the connection
- * drops the line and opens another.
- */
+/** Runs on a new line before other callers, for example to resume the session. If it rejects, the line is replaced. */
 export type Greet = (client: TerminalClient) => Promise<void>
 
 /** A page's single connection. */
@@ -30,10 +27,7 @@ export interface TerminalConnection {
   close(): void
 }
 
-/**
- * A connection to the terminal that, once started, reconnects whenever it breaks. `client` stays the same object, and
- * its calls reject only with a `CallFailure`.
- */
+/** Once started, it reconnects whenever it breaks. `client` stays the same object, and only rejects with a `CallFailure`. */
 export function createConnection(open: OpenLine): TerminalConnection {
   const connecting = (before: boolean): ConnectionState => ({
     status: 'connecting',

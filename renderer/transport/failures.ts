@@ -1,10 +1,7 @@
 import { ORPCError } from '@orpc/client'
 import { Refusal, type RefusalCode, refusals } from '#shared/contract/refusals'
 
-/**
- * There is no connection to the terminal. If the call was already `sent`, its outcome is unknown: it may have been
- * carried out, or may still be.
- */
+/** If the call was already `sent`, its outcome is unknown: it may have been carried out, or may still be. */
 export class Disconnected extends Error {
   override readonly name = 'Disconnected'
   constructor(

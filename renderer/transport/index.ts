@@ -41,10 +41,7 @@ export const useConnection = connection.state
 /** Opens the connection and keeps it open for the life of the page. */
 export const startConnection = connection.start
 
-/**
- * Like `startConnection`, for the kiosk page. In a customer's own browser the page has no key, and the venue's server
- * requires none.
- */
+/** Like `startConnection`, for the kiosk. In a customer's browser the page has no key, and the venue's server requires none. */
 export function startAudienceConnection(greet: Greet): void {
   way = wayToTerminal() ?? overWebSocket(rpcAddress())
   connection.start(greet)

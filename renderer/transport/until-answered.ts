@@ -17,10 +17,7 @@ export interface RetryOptions {
   onNoAnswer?: (nextTryAt: number, failure: unknown) => void
 }
 
-/**
- * Retries `ask` until it resolves. Intended for queries whose answer is always definitive: a failure reveals nothing
- * about the outcome, so the same query is sent again.
- */
+/** Retries `ask` until it resolves. It suits queries whose answer is always definitive, but whose failure reveals nothing. */
 export async function untilAnswered<T>(
   ask: () => Promise<T>,
   { now, wait, onTry, onNoAnswer }: RetryOptions,

@@ -31,10 +31,7 @@ export interface BannerProps {
   actions?: ReactNode
 }
 
-/**
- * A full-width strip under the top bar that explains what is wrong, since when, and what happens next. Screen readers
- * announce it immediately.
- */
+/** A strip under the top bar that says what is wrong, since when, and what happens next. Screen readers announce it at once. */
 export function Banner({ tone, title, children, actions }: BannerProps) {
   const { box, disc, title: titleLook, Icon } = looks[tone]
   return (

@@ -23,10 +23,7 @@ interface DateTimeFieldProps extends TextFieldProps {
   waitsForDay?: boolean
   /** A date typed without a time means the end of that day. */
   isEnd?: boolean
-  /**
-   * The field is a performance's start. It requires a time, and warns about a future start that is unusually early in the
-   * day.
-   */
+  /** The field is a performance's start. It requires a time, and warns if a future start is unusually early in the day. */
   isStart?: boolean
 }
 

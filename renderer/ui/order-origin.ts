@@ -22,10 +22,7 @@ export const originOfLent = (orderId: string | undefined) => (lent?.orderId === 
 
 const isDetail = (address: string) => /^\/(orders|customers\/of)\//.test(address)
 
-/**
- * The back link to `list` survives navigation between orders and customers, and from there to the list's screen in the
- * top bar.
- */
+/** The back link to `list` survives navigation between orders and customers, and on to the list's screen in the top bar. */
 export const keepsOrigin = (list: string, from: string, to: string) =>
   to === list || isDetail(to) || (isDetail(from) && list.startsWith(`${to}/`))
 

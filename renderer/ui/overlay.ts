@@ -16,10 +16,7 @@ export interface OverlayState {
   open: Overlay | undefined
   /** The text typed since the command palette was requested. */
   text: string
-  /**
-   * The palette was opened by typing a letter. It then only searches, so that a surname followed by Enter cannot run an
-   * action.
-   */
+  /** The palette was opened by typing a letter, so it only searches. A surname followed by Enter must not run an action. */
   onlyFinds: boolean
   /** Enter was pressed before the palette had its first match. */
   isEntered: boolean

@@ -10,10 +10,7 @@ export function tellIdleKey(key: string | undefined): void {
   for (const tell of openPanels) tell(key)
 }
 
-/**
- * For a panel where Enter moves money: `isMeant` checks that the key press was deliberate, and `refusal` explains why the
- * last one was ignored.
- */
+/** Where Enter moves money, `isMeant` checks that the press was deliberate, and `refusal` says why the last one was ignored. */
 export function useMeantEnter(): { isMeant(): boolean; refusal: ReactNode } {
   const [wasStray, setStray] = useState(false)
   const [idleKey, setIdleKey] = useState<string>()

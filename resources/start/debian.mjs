@@ -12,10 +12,7 @@ export function findProgram(candidates) {
 const onDebian = existsSync('/etc/debian_version')
 export const mayInstall = () => onDebian && process.getuid() === 0
 
-/**
- * Installs packages as root on Debian, and otherwise prints instructions. @returns {Promise<boolean>} whether they were
- * installed
- */
+/** Installs packages if run as root on Debian, or else prints instructions. @returns {Promise<boolean>} whether it did */
 export async function installDebian(...packages) {
   const command = `apt-get install --no-install-recommends ${packages.join(' ')}`
   if (!mayInstall()) {

@@ -2,10 +2,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { capture } from './child.mjs'
 import { installDebian, mayInstall } from './debian.mjs'
 
-/**
- * `daemon` exists if such a server is already installed. `units` are the other systemd units that can start it, besides
- * its service.
- */
+/** `daemon` exists if such a server is installed. `units` are the systemd units that can start it besides its service. */
 const servers = [
   {
     service: 'exim4',

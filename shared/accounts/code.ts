@@ -1,9 +1,6 @@
 import { z } from 'zod'
 
-/**
- * The purpose of an emailed code: to confirm an address for the account that requested it, or to set the password for
- * that address.
- */
+/** An emailed code either confirms an address for the account that requested it, or sets the password for that address. */
 export const codePurpose = z.enum(['address', 'password'])
 export type CodePurpose = z.infer<typeof codePurpose>
 

@@ -6,10 +6,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { serverSettings } from './venue-server'
 
-/**
- * Why the server is not listening: its port is in use or not permitted, its PEM files are unusable, or another error
- * occurred.
- */
+/** Why the server is not listening: its port is in use or not permitted, its PEM files are unusable, or some other error. */
 const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])
 export type ServerProblem = z.infer<typeof serverProblem>
 

@@ -279,10 +279,7 @@ export const audienceContract = {
     .output(order)
     .errors({ ...cannotFind, ...refusing('ASK_AT_COUNTER') }),
 
-  /**
-   * Creates an account and signs in. If the account `isUnconfirmed`, a code has been emailed. The page generates
-   * `operationId`.
-   */
+  /** Creates an account and signs in. If it `isUnconfirmed`, a code has been emailed. The page generates `operationId`. */
   register: acts
     .input(
       z.strictObject({

@@ -19,10 +19,7 @@ export const audienceRefusals = {
       reserved: z.number().optional(),
     }),
   },
-  /**
-   * `collected`: the tickets were already collected. `over`: the order no longer has any tickets. `staff-only`: any other
-   * reason.
-   */
+  /** `collected`: the tickets were already collected. `over`: the order has no tickets left. `staff-only`: any other reason. */
   ASK_AT_COUNTER: {
     status: 409,
     data: z.looseObject({ why: z.enum(['collected', 'over', 'staff-only']), number: z.string() }),

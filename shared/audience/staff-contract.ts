@@ -18,10 +18,7 @@ export type LeftOrder = z.infer<typeof leftOrder>
 
 /** The kiosk-related calls for staff. */
 export const audienceDeskContract = {
-  /**
-   * A live list of the orders that a kiosk could not complete. An order is removed when a cashier prints, settles or
-   * reverses it.
-   */
+  /** A live list of the orders that a kiosk could not complete. Each stays until a cashier prints, settles or reverses it. */
   left: reads('cashier').output(eventIterator(z.looseObject({ orders: z.array(leftOrder) }))),
   rules: reads('manager').output(audienceRules),
   setRules: writes('manager')

@@ -1,9 +1,6 @@
 import type { LostSale } from './lost-sale'
 
-/**
- * Returns one record for each decision to give up an order's missing data. Prefers the record of the sale itself, if that
- * was missing too.
- */
+/** One record for each decision to give up an order's missing data. Prefers the sale's own record, if that was missing too. */
 export function givenUpAmong(all: readonly LostSale[]): LostSale[] {
   const decisions = new Map<string, LostSale>()
   for (const sale of all) {

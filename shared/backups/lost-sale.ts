@@ -46,10 +46,7 @@ export const lostSale = z.looseObject({
   tickets: z.number().int().min(0),
   buyer: nameId.optional(),
   customerName: z.string().max(80).optional(),
-  /**
-   * Who resolved the lost sale. `broughtBack`: the order was recreated as it was. `isUnbooked`: its money is not in any Z
-   * report.
-   */
+  /** Who resolved the lost sale. `broughtBack`: the order was recreated as it was. `isUnbooked`: its money is in no Z report. */
   settled: z
     .looseObject({
       at: instant,
@@ -76,10 +73,7 @@ export type LostSale = z.infer<typeof lostSale>
 export const missingSales = z.looseObject({
   /** The lost sales that still need a decision, newest first. */
   sales: z.array(lostSale),
-  /**
-   * One entry for each decision to give up a sale or steps, since those customers may still turn up. Absent if there are
-   * none.
-   */
+  /** One entry for each decision to give up a sale or steps, since those customers may still turn up. Absent if empty. */
   givenUp: z.array(lostSale).optional(),
   /** The other unrecoverable changes that still need a decision. Amounts are omitted, because cashiers do blind counts. */
   conflicts: z.array(conflict),

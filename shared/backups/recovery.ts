@@ -43,10 +43,7 @@ export const conflict = z.looseObject({
   terminalId: id.optional(),
   actor: z.string().optional(),
   action: z.string().optional(),
-  /**
-   * These keys cannot be written until the conflict is resolved. An entry that ends in a colon is a prefix, and locks all
-   * keys under it.
-   */
+  /** These keys cannot be written until the conflict is resolved. An entry that ends in a colon locks all keys under it. */
   locks: z.array(z.string()),
   settled: z.looseObject({ at: instant, by: nameId }).optional(),
 })

@@ -21,10 +21,7 @@ export function countries() {
   return known
 }
 
-/**
- * Finds a time zone by name or city. Abbreviations are rejected: the runtime reads BST as Bangladesh, and GMT has no
- * summer time.
- */
+/** Accepts a name or city, but no abbreviations, because the runtime reads BST as Bangladesh and GMT has no summer time. */
 export function typedTimeZone(typed: string): string | undefined {
   const name = typed.trim()
   const plain = (text: string) =>
@@ -46,10 +43,7 @@ export function countryOfTimeZone(timeZone: string): string {
   return of(timeZone) ?? of(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone) ?? ''
 }
 
-/**
- * A currency code usually starts with the country code. These are the countries where that rule finds no currency, or the
- * wrong one.
- */
+/** A currency code usually starts with the country code. For these countries, that rule finds no currency or the wrong one. */
 const countriesByCurrency = {
   EUR: 'AD AT AX BE BG BL CY DE EE ES FI FR GF GP GR HR IE IT LT LU LV MC ME MF MQ MT NL PM PT RE SI SK SM VA XK YT',
   USD: 'AS BQ EC FM GU MH MP PA PR PW SV TC TL VG VI',

@@ -59,10 +59,7 @@ const notes: Record<string, readonly number[]> = {
   ZAR: [10, 20, 50, 100, 200],
 }
 
-/**
- * A currency's banknotes in minor units. For an unlisted currency, returns round amounts of the same magnitude as
- * `totalMinor`.
- */
+/** A currency's banknotes in minor units. An unlisted currency gets round amounts of the same magnitude as `totalMinor`. */
 export function notesMinor(code: string, totalMinor: number): number[] {
   const unit = 10 ** currencyDigits(code)
   const size = Math.max(unit, 10 ** Math.floor(Math.log10(totalMinor)))

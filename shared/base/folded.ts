@@ -95,10 +95,7 @@ function phonePattern(typed: string): RegExp | undefined {
   return new RegExp(`#\\d*${digits.slice(-phoneEndDigits)}${atHome}`)
 }
 
-/**
- * Returns a predicate for a `searchText`. It matches if every typed word is a prefix of one of its words, or if the typed
- * digits are in its telephone number.
- */
+/** A `searchText` matches if every typed word starts one of its words, or if the typed digits are in its telephone number. */
 export function seeker(typed: string): (text: string) => boolean {
   const beginsWord = (spelled: string[]) => {
     const beginnings = spelled.map(word => ` ${word}`)

@@ -8,10 +8,7 @@ const label = String.raw`[\p{L}\p{M}\p{N}-]`
 const shape = new RegExp(String.raw`^${word}(\.${word})*@(${label}+\.)+\p{L}${label}+$`, 'u')
 const hasPlainDomain = (address: string) => /@[a-z\d.-]+$/i.test(address)
 
-/**
- * Converts the domain to Punycode, which every mail server accepts: `ute@bühne.example` becomes
- * `ute@xn--bhne-0ra.example`. Any other text is returned unchanged.
- */
+/** Converts an address's domain to Punycode, which every mail server accepts. Any other text is returned unchanged. */
 export function withPlainDomain(address: string): string {
   if (hasPlainDomain(address) || !shape.test(address)) return address
   const [mailbox, domain] = address.split('@')

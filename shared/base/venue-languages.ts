@@ -27,10 +27,7 @@ export const allEnglish: VenueLanguages = { books: 'en', tickets: 'en', names: [
 export const languageFor = (use: 'books' | 'tickets', venue: VenueLanguages = allEnglish): Language =>
   knownLanguage(venue[use]) ?? 'en'
 
-/**
- * Returns a function that translates a name using the venue's translations, falling back to the name itself.
- * Case-insensitive.
- */
+/** Looks up a name in the venue's translations, ignoring case, and falls back to the name itself. */
 export function namesIn(language: Language, names: readonly OwnName[]): (name: string) => string {
   const words = new Map(
     names.filter(name => name.language === language).map(name => [name.name.toLowerCase(), name.text]),

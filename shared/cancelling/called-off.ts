@@ -29,17 +29,11 @@ export const lostToCancellation = (order: Order, eventId: string): boolean =>
 export const dueCalledOff = (order: Order): Refund[] =>
   order.refunds.filter(refund => refund.status === 'due' && isCalledOff(order, refund))
 
-/**
- * Whether the order is a manual ticket whose refunds are all still due, with none paid out. If so, it can still be voided
- * to correct a typing mistake.
- */
+/** Whether the order is a manual ticket with all its refunds still due. If so, it can still be voided to correct a typo. */
 export const isManualTicketDueBack = (order: Order): boolean =>
   order.blank !== undefined && order.refunds.length > 0 && dueCalledOff(order).length === order.refunds.length
 
-/**
- * Whether such a refund is due to this card payment. Correcting the payment to cash would let the refund be paid from the
- * drawer.
- */
+/** Whether such a refund is due to this card payment. Correcting it to cash would let the refund be paid from the drawer. */
 export const isDueToCard = (order: Order, payment: Payment): boolean =>
   payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
@@ -53,10 +47,7 @@ export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): numb
 export const isDoubleSaleAt = (order: Order, eventId: string): boolean =>
   order.blankOf === eventId && keptGoods(order).length > 0
 
-/**
- * Whether the order is a manual ticket that the customer has not returned. Cancelling or postponing the performance does
- * not count as a return.
- */
+/** Whether the order is a manual ticket that has not been returned. A cancellation or postponement is not a return. */
 export const isManualTicketInUse = (order: Order): boolean =>
   order.blankOf !== undefined &&
   hasValidTickets(order) &&

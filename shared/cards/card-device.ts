@@ -10,10 +10,7 @@ export const answeredDeviceKind = z.enum(['manual', 'simulated'])
 export const cardDeviceKind = z.enum([...answeredDeviceKind.options, 'driven'])
 export type CardDeviceKind = z.infer<typeof cardDeviceKind>
 
-/**
- * The card device in a till's record. A driven terminal is stored alongside the kind `manual`, so releases up to 0.8.0
- * treat it as manual.
- */
+/** A driven terminal is stored in a till's record alongside the kind `manual`, so releases up to 0.8.0 treat it as manual. */
 export function cardDeviceOf(till?: {
   cardDevice?: z.infer<typeof answeredDeviceKind> | undefined
   cardTerminal?: object | undefined

@@ -210,10 +210,7 @@ const clusterHealth = z.looseObject({
   at: z.iso.datetime(),
   /** This till's last confirmed guarded write, the kind of write that a sale needs. */
   lastWrite: z.looseObject({ at: z.iso.datetime(), ms: z.number() }).optional(),
-  /**
-   * Fault tolerance: how many more computers or nodes can fail, in the worst case, without stopping sales. -1 means that
-   * too many have already failed.
-   */
+  /** How many more computers or nodes can fail, in the worst case, without stopping sales. It is -1 if too many already have. */
   mayFail: z.looseObject({ computers: z.number().int(), nodes: z.number().int() }),
   /** The median and 99th percentile latency of guarded writes in the last fifteen minutes. */
   confirmation: z.looseObject({ medianMs: z.number(), slowMs: z.number(), count: z.number() }).optional(),

@@ -110,10 +110,7 @@ export const codesContract = {
     .input(z.strictObject({ operationId: id, articleId: id }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /**
-   * Without `seen`, creates a voucher. Otherwise changes only the fields that differ between `seen` and `wanted`; the
-   * use count stays.
-   */
+  /** Without `seen`, creates a voucher. Otherwise changes only the fields that differ in `wanted`, and keeps the use count. */
   setVoucher: writes('manager')
     .input(
       z.strictObject({

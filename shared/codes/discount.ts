@@ -36,10 +36,7 @@ export function whyNotUsable(
   return undefined
 }
 
-/**
- * A voucher's discount in minor units, capped at the cost of the eligible tickets. A percentage is rounded half up, once
- * on their total.
- */
+/** A voucher's discount, capped at the cost of the eligible tickets. A percentage is rounded half up, once on their total. */
 export function discountMinor(
   voucher: Voucher,
   lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor'>[],

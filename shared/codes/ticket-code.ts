@@ -132,10 +132,7 @@ export function readTicketCode(text: string): ParsedTicketCode {
   return { outcome: 'ticket', ...found, signed: bytes.subarray(0, bytes.length - signatureBytes) }
 }
 
-/**
- * The order and place in a scanned ticket code, for opening that order; undefined if the text is not a ticket code. Does
- * not check that the ticket is genuine.
- */
+/** The order and place in a scanned ticket code, or undefined for other text. Does not check that the ticket is genuine. */
 export function scannedTicket(text: string): { orderId: string; place: Place; issue: number } | undefined {
   const read = readTicketCode(text)
   if (read.outcome !== 'ticket') return undefined

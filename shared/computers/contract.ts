@@ -9,10 +9,7 @@ const id = z.string().max(100)
 const done = z.looseObject({})
 const changes = writes('admin').errors(refusing('COMPUTERS_REFUSED'))
 
-/**
- * Manages the computers that store the venue's data. Each change returns immediately; `standstill.topology` shows its
- * progress.
- */
+/** Manages the computers that store the venue's data. Each change returns at once; `standstill.topology` shows its progress. */
 export const computersContract = {
   /** With one vote, `main` is the voting node. It defaults to this computer if it votes, otherwise to the leader. */
   setVotes: changes.input(z.strictObject({ votes: z.literal([1, 3]), main: id.optional() })).output(done),

@@ -25,10 +25,7 @@ type ServiceMethod<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: 
   ? (by: By, input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
   : (input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
 
-/**
- * The methods that implement these procedures, under the same names. Methods that write take the caller as their first
- * argument.
- */
+/** The methods that implement these procedures, under the same names. Those that write take the caller first. */
 export type Service<
   D extends Domain,
   Names extends ProcedureName<D> = ProcedureName<D>,

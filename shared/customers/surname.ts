@@ -20,10 +20,7 @@ const bareName = (name: string) => name.trim().replace(afterName, '').replace(in
 const capitalsFirst =
   /^(?!(?:MISS|PROF|REVD?|SIR|DAME|LORD|LADY|HERR|FRAU|VIP)\s)((?:Ma?c)?(?=\S*[AEIOUYÁÉÍÓÚÄÖÜ])[\p{Lu}'’-]{3,})\s+(?=\p{Lu}\p{Ll})/u
 
-/**
- * Formats a name for an alphabetical list: `Ada Lovelace` becomes `Lovelace, Ada`. Names with a comma and names of
- * organisations are unchanged.
- */
+/** `Ada Lovelace` becomes `Lovelace, Ada`. Names with a comma and names of organisations are unchanged. */
 export function surnameFirst(name: string): string {
   const whole = name.trim()
   const bare = bareName(whole)

@@ -4,10 +4,7 @@ import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 
-/**
- * Why the second cashier stopped automatically: a shift's worth of customers was served, nothing is left to sell, or an
- * error occurred.
- */
+/** Why the second cashier stopped: it served a shift's worth of customers, nothing is left to sell, or an error occurred. */
 const stoppedBecause = z.enum(['enough', 'few-left', 'failed'])
 export type StoppedBecause = z.infer<typeof stoppedBecause>
 

@@ -118,10 +118,7 @@ const request = z.strictObject({ scanId: id.max(100), way, despite: doorResult.o
 const verdicts = z.looseObject({ verdicts: z.array(verdict) })
 const nothing = z.looseObject({})
 
-/**
- * Procedures that anyone can call on an open door, including from a phone. A closed door refuses all but `state` with
- * `NOT_SIGNED_IN`.
- */
+/** Anyone can call these on an open door, even from a phone. A closed door refuses all but `state` with `NOT_SIGNED_IN`. */
 export const ushersContract = {
   /** Sent every second, so that a phone can detect a dropped connection. */
   state: withoutCluster.output(eventIterator(doorState)),

@@ -44,10 +44,7 @@ const drawersState = z.looseObject({
   offTills: z.array(id).optional(),
   provisional: z.array(provisionalCount),
   people,
-  /**
-   * The names of the tills whose last numbers must be entered from printed documents. Until then, no step can allocate a
-   * number.
-   */
+  /** The names of the tills whose last printed numbers must be entered before any step can allocate a number. */
   asksPaperOf: z.array(z.string()).optional(),
   /** The same for a till that joined after the restore. Its screens cannot sell until its own numbers are entered. */
   asksOwnPaperOf: z.array(z.string()).optional(),

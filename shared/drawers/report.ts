@@ -36,10 +36,7 @@ const tillPart = z.looseObject({
   receipts: z.tuple([signed, signed]).optional(),
   /** The till's turnover since its first posting, by currency. */
   running: z.record(currency, signed),
-  /**
-   * The hash of the audit record of its last posting, which seals all earlier ones. Empty if all its postings were
-   * recovered by other tills.
-   */
+  /** The hash of its last posting's audit record, which seals all earlier ones. Empty if other tills recovered them all. */
   hash: z.string(),
 })
 

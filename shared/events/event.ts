@@ -55,10 +55,7 @@ export const event = z.looseObject({
   location: z.string().min(1).max(120),
   type: z.string().min(1).max(60),
   start: instant,
-  /**
-   * The end of an event that people can attend at any time, such as a festival or exhibition. It is sold and listed until
-   * then.
-   */
+  /** The end of an event that people can attend at any time, such as an exhibition. It is sold and listed until then. */
   end: instant.optional(),
   doors: instant.optional(),
   venueId: id,

@@ -3,10 +3,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { listChange, listEntry, listedNames, listNames } from './venue-lists'
 
-/**
- * `events` is the number of current or upcoming events that use the entry. `address` is the location's address as shown
- * to customers.
- */
+/** `events` counts the current or upcoming events that use the entry. `address` is the location's address for customers. */
 const usedEntry = listEntry.extend({ events: z.number(), address: z.string().optional() }).loose()
 export type UsedEntry = z.infer<typeof usedEntry>
 

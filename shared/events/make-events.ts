@@ -115,10 +115,7 @@ export const makeEventsContract = {
     .input(newEvent.extend({ operationId: id, eventId: id }))
     .output(event)
     .errors({ ...cannotMake, ...refusing('IN_THE_PAST', 'LIMIT_EXCEEDED') }),
-  /**
-   * Changes only the fields that differ between `seen` and `wanted`, so two users can edit different fields of one
-   * event at the same time.
-   */
+  /** Changes only the fields that differ between `seen` and `wanted`, so two users can edit different fields at once. */
   edit: writes('manager')
     .input(z.strictObject({ eventId: id, seen: eventDetails, wanted: eventDetails }))
     .output(event)

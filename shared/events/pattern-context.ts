@@ -81,10 +81,7 @@ function withHalves(words: readonly PatternToken[]): PatternToken[] {
   return words.toReversed().map(settle).reverse()
 }
 
-/**
- * Extracts `from 12 Feb` and `until 3 Mar`. A span with no adjacent weekday, such as `from 12 to 14 Feb 19:30`, lists
- * dates and is kept.
- */
+/** Extracts `from 12 Feb` and `until 3 Mar`. A span with no adjacent weekday (`from 12 to 14 Feb`) lists dates and is kept. */
 function withoutLimits(all: readonly PatternToken[]): ReturnType<typeof inContext> {
   const words: PatternToken[] = []
   const limits: PatternBounds = {}

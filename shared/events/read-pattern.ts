@@ -55,10 +55,7 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
   return { week, also: wanted.flatMap(dated), not: unwanted.flatMap(dated), ...read.limits }
 }
 
-/**
- * Reorders `7.30pm Tue-Sat, 2.30pm Sat` to put the days first, if every time before the exceptions is directly followed
- * by its days.
- */
+/** Puts the days first in `7.30pm Tue-Sat, 2.30pm Sat`, if every time before the exceptions is directly followed by its days. */
 function daysFirst(words: readonly PatternToken[]): readonly PatternToken[] {
   const letters: Partial<Record<PatternToken['is'], string>> = { time: 't', comma: ',', not: '!' }
   const [shape = ''] = words

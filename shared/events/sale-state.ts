@@ -10,10 +10,7 @@ export function saleStateOf(event: EventSalePeriod, nowMs: number): SaleState {
   return salesEndMs(event) <= nowMs ? 'ended' : 'on-sale'
 }
 
-/**
- * The date whose state represents a run: one that is on sale, otherwise the first to open, otherwise one that is not
- * cancelled.
- */
+/** The date whose state represents a run: one on sale, otherwise the first to open, otherwise one that is not cancelled. */
 export function leadingSale(dates: readonly EventSalePeriod[], nowMs: number): EventSalePeriod | undefined {
   const those = (state: SaleState) => dates.filter(date => saleStateOf(date, nowMs) === state)
   const opening = those('not-yet').sort(

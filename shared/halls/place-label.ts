@@ -1,7 +1,4 @@
-/**
- * Every seat is stored in a row. This placeholder is for seats without one, as in a box; screens and printed documents
- * omit it.
- */
+/** The placeholder row for seats without one, as in a box. Screens and printed documents omit it. */
 export const noRow = '–'
 
 /** `Stalls: 300 seats` is not a box. */

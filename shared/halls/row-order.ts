@@ -28,10 +28,7 @@ export function extent(values: readonly number[]): {
 /** No other seat fits between two that are closer than this, in seat widths. */
 const touchingBelow = 1.4
 
-/**
- * A row's seats in physical order, regardless of their numbers or the row's shape. Starting from one seat, it repeatedly
- * adds the seat nearest to either end.
- */
+/** A row's seats in physical order, whatever their numbers or its shape. It repeatedly adds the seat nearest to either end. */
 export function inOrder(seats: readonly Seat[]): Seat[] {
   const runsSideways = extent(seats.map(seat => seat.x)).length >= extent(seats.map(seat => seat.y)).length
   const along = (a: Seat, b: Seat) => (runsSideways ? a.x - b.x : a.y - b.y) || a.slot - b.slot

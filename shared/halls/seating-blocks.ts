@@ -28,10 +28,7 @@ export interface SeatingBlock {
 export const aisleFrom = 1.5
 /** Even the armchairs in a box are no further apart than this, in seat widths. */
 const widestPitch = 2.5
-/**
- * The best row's distance from the front of the stage, in seat widths. Closer rows have to look up, and further ones see
- * less.
- */
+/** The best row's distance from the stage front, in seat widths. Closer rows have to look up, and further ones see less. */
 const bestDepth = 8
 /** Sideways distance is penalised less than distance towards the back. */
 const sidewaysWeight = 0.5

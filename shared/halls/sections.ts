@@ -40,10 +40,7 @@ function nearest(stages: readonly Stage[], seat: Seat | undefined): Stage | unde
   return stages.toSorted((a, b) => distance(a) - distance(b))[0]
 }
 
-/**
- * Allocates the slots of one area. A seat keeps the slot it had in any `earlier` section of the area, and a new seat gets
- * a slot that has never been used.
- */
+/** A seat keeps the slot it had in any `earlier` section of the area, and a new seat gets a slot that has never been used. */
 export function slotsAfter(earlier: readonly Section[]): SlotOf {
   const slots = new Map<string, number>()
   let next = 0

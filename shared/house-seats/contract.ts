@@ -11,10 +11,7 @@ import { guestsAtOnce } from './guest-lines'
 import { ruledKinds } from './rules'
 import { holdRules } from './rules-shape'
 
-/**
- * The places in a performance that are blocked on the same terms. `due` lists those now due for release under the rule
- * for their kind.
- */
+/** A performance's places that are blocked on the same terms. `due` lists those now due for release under their kind's rule. */
 const hold = z.looseObject({ why: blockWhy, ranges: z.array(slotRange), due: z.array(slotRange) })
 export type HouseSeatHold = z.infer<typeof hold>
 

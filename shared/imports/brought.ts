@@ -15,10 +15,7 @@ export const brought = z.looseObject({
   pricedIn: id.optional(),
   /** For a performance: any of its price types that imports added to the venue's list. */
   priceTypes: z.array(z.string()).optional(),
-  /**
-   * The previous values of the fields that the import changed; `null` for fields that were absent. Omitted if the import
-   * created the record.
-   */
+  /** The previous values of the changed fields, or `null` where they were absent. Omitted if the import created the record. */
   before: z.record(z.string(), z.unknown()).optional(),
 })
 export type ImportOrigin = z.infer<typeof brought>

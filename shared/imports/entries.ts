@@ -95,10 +95,7 @@ const sold = z.strictObject({
   /** Shared by all rows of an order. `key` is the same in every file that contains the order. */
   order: z.strictObject({
     key: z.string().min(1).max(1_000),
-    /**
-     * Used instead of `key` if the file has an earlier buyer with the same name, because a later file may list them in
-     * the opposite order.
-     */
+    /** Replaces `key` if the file has an earlier buyer of the same name, because a later file may swap their order. */
     lastingKey: z.string().min(1).max(1_000).optional(),
     number: z.string().min(1).max(80).optional(),
     at: instant.optional(),

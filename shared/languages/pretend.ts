@@ -6,10 +6,7 @@ const filler = ' löng'
 /** Keyboard key names, and groups with no user-facing text. */
 const untouched = /^(format|typedWords|keyCaps|inSentence|dayPattern|example|word|product\w*)$|[kK]eys?$/
 
-/**
- * A pseudo-language whose strings are 40 % longer than those of `model`. It reveals where a real translation would be cut
- * off.
- */
+/** A pseudo-language with strings 40 % longer than those of `model`, to reveal where a real translation would be cut off. */
 export const pretended = <Words extends Partial<Catalogue>>(model: Words): Words => longer(model) as Words
 
 function longer(words: unknown): unknown {

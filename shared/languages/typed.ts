@@ -4,10 +4,7 @@ import type { Catalogue } from '.'
 const sampleDays = (n: number, step: number) =>
   Array.from({ length: n }, (_, at) => Date.UTC(2023, 0, 1 + at * step))
 
-/**
- * Returns a function that translates a typed date or seat into English for the parsers, so `Sa. 26. Dez.` becomes `sat
- * 26. dec`. Other words are left unchanged.
- */
+/** Translates a typed date or seat for the parsers, so `Sa. 26. Dez.` becomes `sat 26. dec`. Other words are left unchanged. */
 export function toEnglishFrom({
   format,
   typedWords,

@@ -112,10 +112,7 @@ export const publicAddress = z
   .overwrite(url => url.replace(/\/+$/, ''))
   .regex(/^https?:\/\/[^\s@?#]+$/)
 
-/**
- * Whether the saved password can be reused. It is never sent to a different server, or over a less secure connection than
- * it was entered for.
- */
+/** The saved password is never sent to a different server, or over a less secure connection than it was entered for. */
 export function keepsPassword(before: MailServer | undefined, after: MailServer): boolean {
   const isSame = (a?: MailHost, b?: MailHost) =>
     a?.host === b?.host && a?.port === b?.port && a?.encryption === b?.encryption

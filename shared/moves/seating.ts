@@ -26,10 +26,7 @@ export interface EventSeat extends Slot {
   isAtTable: boolean
   /** The usual distance between the seats of its row, in seat widths. */
   pitch: number
-  /**
-   * The places that cannot be used at the same time as this one. A wheelchair space and the seats it replaces exclude
-   * each other.
-   */
+  /** The places that cannot be used together with this one. A wheelchair space and the seats it replaces exclude each other. */
   sameSpot: Slot[]
 }
 

@@ -169,10 +169,7 @@ export const ordersContract = {
         'NOT_ON_SALE',
       ),
     ),
-  /**
-   * Splits some tickets off into a new reservation, `newOrderId`, so that they can be collected separately. The deposit
-   * stays with the original.
-   */
+  /** Moves some tickets to a new reservation, `newOrderId`, for separate collection. The deposit stays with the original. */
   splitReservation: writes('cashier')
     .input(z.strictObject({ orderId: id, newOrderId: id, places }))
     .output(order)

@@ -20,10 +20,7 @@ export const runsOutAt = (
 
 /** A change in the deposits that the venue holds for one customer. */
 export interface DepositFlow {
-  /**
-   * `used`: the order was sold. `returned`: the amount is no longer held as a deposit. `paid-back`: a refund due was paid
-   * out.
-   */
+  /** `used`: the order was sold. `returned`: the amount is no longer a deposit. `paid-back`: a refund due was paid out. */
   kind: 'taken' | 'used' | 'returned' | 'paid-back'
   /** The change in the deposits that the venue holds. */
   heldMinor: number

@@ -25,10 +25,7 @@ export type BuyerName = z.infer<typeof buyerName>
 /** Which part of an order matched the search. */
 const matched = z.enum(['code', 'number', 'receipt', 'invoice', 'seat', 'buyer', 'recent'])
 
-/**
- * A summary of an order's tickets for one event. `places` lists the first few, and `tickets` counts all that the order
- * still has.
- */
+/** An order's tickets for one event. `places` lists the first few, and `tickets` counts all that the order still has. */
 const eventInShort = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -119,10 +116,7 @@ export type FoundOrders = z.infer<typeof foundOrders>
 
 const performance = z.looseObject({ eventId: id, name: z.string(), start: z.string() })
 
-/**
- * An order with the extra data that its page needs. `people` maps usernames to names. `said` maps each step's
- * `operationId` to the detail of its audit record.
- */
+/** `people` maps usernames to names. `said` maps each step's `operationId` to the detail of its audit record. */
 export const orderView = z.looseObject({
   order,
   buyer: buyerName.optional(),

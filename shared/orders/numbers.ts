@@ -11,10 +11,7 @@ export function numberText(terminalId: string, kind: NumberKind, n: number): str
   return numberPrefix(terminalId, kind) + String(n).padStart(6, '0')
 }
 
-/**
- * Whether the typed text matches this number, in full or without its till or leading zeros. A seat such as `F 12` does
- * not match.
- */
+/** Whether the text matches this number, in full or without its till or leading zeros. A seat such as `F 12` does not. */
 export function isTypedNumber(typed: string, number: string): boolean {
   const [, till = '', digits = ''] = /^(?:([a-z]\d+)[ -]+)?(\d+)$/i.exec(typed.trim()) ?? []
   const [ownTill, own] = number.split('-')

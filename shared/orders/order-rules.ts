@@ -23,10 +23,7 @@ export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): T
   return kept
 }
 
-/**
- * The order's pending card payment, in a sale, collection or exchange. Cards are charged one at a time, in payment order,
- * so no later card payment has started yet.
- */
+/** The order's pending card payment. Cards are charged one at a time, in payment order, so no later one has started yet. */
 export function openCard({ payments }: { payments: readonly Payment[] }): Payment | undefined {
   return payments.find(({ method, status }) => method === 'card' && status === 'pending')
 }
@@ -243,10 +240,7 @@ function billOf<Line extends PricedOrder['lines'][number]>(
   }
 }
 
-/**
- * The amount refunded for tickets and goods. Refunds of deposits and from exchanges are excluded, because the order's
- * total already reflects them.
- */
+/** The amount refunded for tickets and goods. Deposit and exchange refunds are excluded, as the order's total reflects them. */
 export function refundedMinor({ refunds, exchanges = [] }: Pick<Order, 'refunds' | 'exchanges'>): number {
   const isOfExchange = (refund: Order['refunds'][number]) =>
     exchanges.some(({ operationId }) => operationId === refund.operationId)
@@ -265,10 +259,7 @@ export function feesBorneMinor({ fees }: Pick<Order, 'fees'>, lines: readonly Ti
   return lines.reduce((sum, line) => sum + feeOn(line, fees), 0)
 }
 
-/**
- * The amount paid for these lines of an order, in minor units. Takes lines rather than places, because a place that was
- * returned and bought again appears twice.
- */
+/** The amount paid for these lines. It takes lines, not places, because a place returned and bought again appears twice. */
 export function refundableMinor(order: Order, lines: readonly TicketLine[]): number {
   const prices = paidPricesMinor(order)
   return order.lines.reduce((sum, line, n) => (lines.includes(line) ? sum + (prices[n] ?? 0) : sum), 0)

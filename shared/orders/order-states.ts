@@ -29,10 +29,7 @@ export const stateOf = ({ status }: { status: OrderStateName }): OrderStateTrait
 export const hasValidTickets = (order: { status: OrderStateName }): boolean =>
   stateOf(order).keepsPlacesAs === 'sale'
 
-/**
- * Whether reports include an order. An order in an unknown state is included once money has been taken for it, so that
- * the takings are complete.
- */
+/** Reports include an order in an unknown state once money has been taken for it, so that the takings are complete. */
 export const countsAsRevenue = (order: {
   status: OrderStateName
   payments: readonly { status: string }[]

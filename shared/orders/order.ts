@@ -100,10 +100,7 @@ export const ticketLine = place.extend({
 })
 export type TicketLine = z.infer<typeof ticketLine>
 
-/**
- * One item sold alongside tickets: merchandise (such as a programme), a gift card or a donation. It has no fee or
- * discount, and is refunded at its full price.
- */
+/** A merchandise item, gift card or donation. It has no fee or discount, and is refunded at its full price. */
 export const goodsLine = z.looseObject({
   kind: z.enum(['article', 'gift', 'donation', 'other']),
   /** The name of a merchandise item. Other kinds are named by each language's catalogue. */
@@ -142,10 +139,7 @@ export const paymentMethod = z.enum([
 ])
 export type PaymentMethod = z.infer<typeof paymentMethod>
 
-/**
- * `amountMinor` is the amount that the payment settles. For cash, `tenderedMinor` is the amount handed over, and the
- * difference is the change.
- */
+/** The payment settles `amountMinor`. For cash, `tenderedMinor` was handed over, and the difference is the change. */
 export const payment = z.looseObject({
   paymentId: id,
   method: paymentMethod,
@@ -271,10 +265,7 @@ const cancelledTickets = z.looseObject({
   by: nameId,
 })
 
-/**
- * A step that was carried out on an order: its audit action, time, user and terminal. `record` is the number of that
- * terminal's audit record, which has the details.
- */
+/** A completed step on an order. `record` is the number of its terminal's audit record, which has the details. */
 const orderStep = z.looseObject({
   operationId: id,
   action: z.string().max(60),
@@ -330,10 +321,7 @@ export const order = z.looseObject({
   settledAt: instant.optional(),
   /** The terminal that took the money, if different from the one that created the order. */
   settledBy: id.optional(),
-  /**
-   * A reservation is guaranteed until then, and afterwards kept until a till needs its places. An invoiced order does
-   * not expire.
-   */
+  /** A reservation is guaranteed until then, and afterwards kept until a till needs its places. Invoiced orders never expire. */
   reservedUntil: instant.optional(),
   /** The collection name given to the cashier. This is not a registered customer. */
   customerName: z.string().max(80).optional(),
@@ -359,10 +347,7 @@ export const order = z.looseObject({
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),
-  /**
-   * Goods are included in `totalMinor`. `taxes` holds only the venue's tax on tickets and fees, so use `taxesIn` to get
-   * all taxes.
-   */
+  /** Goods are included in `totalMinor`. `taxes` holds only the venue's tax on tickets and fees; `taxesIn` gives all taxes. */
   goods: z.array(goodsLine).optional(),
   discounts: z.array(adjustment).default([]),
   fees: z.array(adjustment).default([]),
@@ -373,10 +358,7 @@ export const order = z.looseObject({
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
   moves: z.array(move).optional(),
-  /**
-   * Orders started to replace the tickets that the step `lostIn` removed. For each step, only the last of these orders
-   * can exist.
-   */
+  /** Orders started to replace the tickets that the step `lostIn` removed. Only the last one for each step can exist. */
   rebooked: z.array(z.looseObject({ operationId: id, lostIn: id, orderId: id })).optional(),
   /** The ids of the steps carried out on the order. Used to check whether a step succeeded after its response was lost. */
   operations: z.array(id).default([]),

@@ -35,10 +35,7 @@ export const shopThatPays = (order: Order, refund: Refund): string | undefined =
     ? keyNameOf(refund.by)
     : dueFromShops(order).find(due => due.refund === refund)?.shop
 
-/**
- * The payment that a shop is returning with this refund. A paid refund does not record its payment, so this only works if
- * the shop took exactly one.
- */
+/** The payment behind a shop's refund. A paid refund does not record it, so this only works if the shop took exactly one. */
 export function paymentBehind(order: Order, refund: Refund): Payment | undefined {
   if (refund.status === 'due') return dueFromShops(order).find(due => due.refund === refund)?.payment
   const shop = shopThatPays(order, refund)

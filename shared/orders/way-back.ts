@@ -87,10 +87,7 @@ function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   return worthOf(lines) + (exchanged && Math.round((restMinor * exchanged) / kept.filter(isExchanged).length))
 }
 
-/**
- * The agency refunds `dueMinor` up to the amount it holds for these tickets. The rest was paid here and is refunded to
- * its original method.
- */
+/** The agency refunds `dueMinor` up to what it holds for these tickets. The rest was paid here and goes back the same way. */
 export function throughAgency(
   order: Order,
   dueMinor: number,
@@ -107,10 +104,7 @@ export function throughAgency(
   return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
 }
 
-/**
- * An order's payments, with those from the previous system capped at what it took for these tickets or the tickets they
- * replaced.
- */
+/** An order's payments, with the previous system's capped at what it took for these tickets or the ones they replaced. */
 function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
   const old = order.elsewhere?.tickets.filter(ticket => !ticket.isCancelled) ?? []
   const isAmong = (those: readonly Place[]) => (place: Place) =>

@@ -32,10 +32,7 @@ const packState = z.looseObject({
 })
 export type OfflinePackState = z.infer<typeof packState>
 
-/**
- * A manual ticket that has been entered. `clash`: its place was unavailable. `back`: its order was reversed. `void`: it
- * was entered incorrectly.
- */
+/** `clash`: the manual ticket's place was unavailable. `back`: its order was reversed. `void`: it was entered incorrectly. */
 const enteredManualTicket = z.looseObject({
   blank: z.number(),
   orderId: z.string(),

@@ -45,10 +45,7 @@ export const pickUpsContract = {
     .input(ofEvent)
     .output(z.looseObject({ fileName: z.string(), base64: z.string(), envelopes }))
     .errors(refusing('TICKET_KEY_REVOKED')),
-  /**
-   * Records that a PDF's envelopes have been printed. `toDiscard` lists those whose tickets have since been changed or
-   * collected.
-   */
+  /** Records that a PDF's envelopes were printed. `toDiscard` lists those whose tickets have since been changed or collected. */
   markPrinted: changes
     .input(z.strictObject({ envelopes }))
     .output(z.looseObject({ toDiscard: z.array(z.string()) })),

@@ -57,10 +57,7 @@ export const isOverdue = ({ state, reservedUntil = '' }: Collection, nowMs: numb
 const quarterMs = 15 * 60_000
 const dayMs = 86_400_000
 
-/**
- * A reservation's extended deadline: a day later, but no later than the start. Once the start is reached, it is extended
- * by a quarter of an hour.
- */
+/** Extends a reservation's deadline by a day, but not past the start. From the start on, it adds a quarter of an hour. */
 export function extendedMs(untilMs: number, startMs: number, nowMs: number): number {
   const fromMs = Math.max(untilMs, nowMs)
   return fromMs < startMs ? Math.min(startMs, fromMs + dayMs) : fromMs + quarterMs

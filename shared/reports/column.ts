@@ -16,10 +16,7 @@ export interface ReportColumn {
   isSummed?: boolean
   /** The column is only shown if at least one row has a value in it. */
   isRare?: boolean
-  /**
-   * The column is displayed after the named one. In the row data it comes last, so that existing columns keep their
-   * positions for other programs.
-   */
+  /** The column is shown after the named one. In the row data it comes last, so that other programs see no columns move. */
   follows?: string
 }
 

@@ -50,10 +50,7 @@ function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Journa
   return [...named, ...taxes.values()].filter(({ netMinor }) => netMinor !== 0)
 }
 
-/**
- * Splits a journal that is too long for one file. Each part is balanced against the deposits account, where the balancing
- * lines cancel out.
- */
+/** Splits a journal too long for one file. Each part is balanced against the deposits account, where those lines cancel out. */
 function inParts(journal: JournalLineBase[], most: number, keeping: Keeping): JournalLineBase[][] {
   const [first] = journal
   if (!first || journal.length <= most) return [journal]

@@ -79,10 +79,7 @@ export const placeReports = {
     left: sum('left', 'count'),
     unpriced,
   },
-  /**
-   * The seating plan data for `seats`. It is packed, because 50,000 rows would otherwise be processed one by one on their
-   * way to the page.
-   */
+  /** The seating plan data for `seats`, packed so that 50,000 rows are not processed one by one on their way to the page. */
   'seats-packed': {
     areaId: id('areaId'),
     standing: text('soldReservedOr'),

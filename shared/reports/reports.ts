@@ -9,10 +9,7 @@ import { salesReports } from './sales-reports'
 import { statement, statementReports } from './statement-reports'
 import type { ReportValue } from './value'
 
-/**
- * The venue's reports and their columns. The page, the command line and the exports all use these definitions. The
- * queries are in electron/data/warehouse/reports.
- */
+/** The page, the command line and the exports all use these definitions. The queries are in electron/data/warehouse/reports. */
 export const reports = {
   ...salesReports,
   ...placeReports,

@@ -6,10 +6,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { summaryFolder } from './summaries'
 
-/**
- * Why a summary is not written yet: its folder is missing, not writable or full, the write failed for another reason,
- * or its reports cannot be read.
- */
+/** Why a summary is not written yet: a missing, unwritable or full folder, another write error, or unreadable reports. */
 const summaryProblem = z.enum(['missing', 'denied', 'full', 'failed', 'unread'])
 export type SummaryProblem = z.infer<typeof summaryProblem>
 

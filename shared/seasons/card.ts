@@ -1,10 +1,7 @@
 import type { TicketCode } from '../codes/ticket-code'
 import type { TicketLine } from '../orders/order'
 
-/*
- * A season card is a single document for all of a subscriber's tickets. Its code is a ticket code that identifies the
- * subscriber instead of a place.
- */
+/* A season card covers all of a subscriber's tickets. Its ticket code identifies the subscriber instead of a place. */
 
 const noEvent = 'season.card'
 

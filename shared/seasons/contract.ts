@@ -16,10 +16,7 @@ const seasonRequest = forDates.extend({
   /** One for each person. */
   priceTypes: z.array(id).min(1).max(packageLimits.people),
   zone: z.string().max(80).optional(),
-  /**
-   * A seat on the first date's plan. The rest of the party sits beside it. `name` identifies the seat even if a different
-   * date comes first.
-   */
+  /** A seat on the first date's plan, with the rest of the party beside it. `name` identifies it if another date comes first. */
   at: z
     .strictObject({ areaId: id, slot: z.number().int().min(0), name: z.string().max(200).optional() })
     .optional(),

@@ -5,10 +5,7 @@ import { usualSeatOf } from './card'
 import type { Package, PackagePrice } from './package'
 import { sharesOf } from './shares'
 
-/**
- * The zone that determines a season ticket's price. This is the zone it was sold in, until all its dates have moved to
- * another.
- */
+/** A season ticket is priced by the zone it was sold in, until all its dates have moved to another. */
 export function priceZoneOf(dates: readonly TicketLine[]): string {
   const { season, ticketName = '' } = usualSeatOf(dates) ?? {}
   return dates.every(line => isSameName(line.ticketName, ticketName))
@@ -16,10 +13,7 @@ export function priceZoneOf(dates: readonly TicketLine[]): string {
     : (season?.zone ?? ticketName)
 }
 
-/**
- * The prices that a season ticket can change to, which are its package's prices for its zone. There are none if some of
- * its dates are missing.
- */
+/** A season ticket can change to its package's prices for its zone, unless some of its dates are missing. */
 export function pricesFor(dates: readonly TicketLine[], packages: readonly Package[]): PackagePrice[] {
   const { season } = dates[0] ?? {}
   const pack = packages.find(({ packageId }) => packageId === season?.packageId)

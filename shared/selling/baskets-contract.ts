@@ -18,10 +18,7 @@ const placesOf = z.looseObject({
   count: z.number(),
 })
 
-/**
- * A parked basket. `openUntil` uses the clock of the basket's till. If that till is down, the places are released two
- * minutes later.
- */
+/** A parked basket. `openUntil` uses its till's clock. If that till is down, the places are released two minutes later. */
 const standingBasket = z.looseObject({
   terminalId: z.string(),
   basketId: z.string(),

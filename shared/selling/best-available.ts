@@ -61,10 +61,7 @@ export function bestGroups(parts: readonly SeatedPart[], request: BestRequest): 
 /** A group with at least this fraction of the best score is just as good to a customer. */
 const asGoodFrom = 0.95
 
-/**
- * The first group in `ranked`, plus those that are about as good, meaning that they are no more split and score almost as
- * well.
- */
+/** The first group in `ranked`, plus those that are no more split and score almost as well. */
 export function aboutAsGood(ranked: readonly BestGroup[]): BestGroup[] {
   const [best] = ranked
   if (!best) return []

@@ -58,10 +58,7 @@ export const blocksContract = {
     .input(stepOnSlots)
     .output(blocked)
     .errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
-  /**
-   * Moves blocked places into a basket at this terminal, if their kind lets the caller sell them. A place that is
-   * returned is blocked again.
-   */
+  /** Moves blocked places into a basket here, if their kind lets the caller sell them. A returned place is blocked again. */
   unblockIntoBasket: writes('cashier')
     .input(
       z.strictObject({

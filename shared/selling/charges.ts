@@ -19,10 +19,7 @@ export const fee = z.looseObject({
   currency,
 })
 
-/**
- * A production's overrides for the venue's tax and fee. An absent part uses the venue's setting, and a fee of zero means
- * no fee.
- */
+/** A production's overrides for tax and fee. An absent part uses the venue's setting, and a fee of zero means no fee. */
 const ownCharges = z.looseObject({ tax: tax.optional(), fee: fee.optional() })
 export const chargesByProduction = z.record(z.string(), ownCharges)
 

@@ -69,10 +69,7 @@ export function* freeBlocks(
   }
 }
 
-/**
- * A table has no ends, so list its seats from an available one that follows a taken one. That way no available run is cut
- * in two.
- */
+/** A table has no ends, so list its seats from an available one after a taken one. That way no available run is cut in two. */
 function fromFreeSeat(table: SeatingBlock, { isFree }: SeatedPart): SeatingBlock {
   const free = table.seats.map(({ slot }) => isFree(slot))
   const first = free.findIndex((isFree, n) => isFree && !free.at(n - 1))

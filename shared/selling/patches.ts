@@ -22,10 +22,7 @@ export function neighboursOf<S extends SeatSpan>(spans: readonly S[]): Neighbour
   return neighbours
 }
 
-/**
- * Groups spans into patches, which are spans in consecutive rows with no aisle between them. People in one patch can talk
- * to each other over their shoulders.
- */
+/** A patch is a set of spans in consecutive rows with no aisle between them, so its people can talk over their shoulders. */
 export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
   const patches: S[][] = []
   const seen = new Set<S>()

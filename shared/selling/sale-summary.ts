@@ -10,10 +10,7 @@ const part = z.looseObject({
 })
 export type SaleSummaryPart = z.infer<typeof part>
 
-/**
- * The tickets and money that change hands in a sale or in a step on an order. A cashier needs to know them if the
- * terminal stops in the middle.
- */
+/** The tickets and money that change hands in a sale or step. A cashier needs to know them if the terminal stops midway. */
 export const saleSummary = z.looseObject({
   /** The action name in the audit trail, such as `sale`, `reservation` or `refund`. */
   action: z.string(),

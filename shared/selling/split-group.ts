@@ -191,10 +191,7 @@ function lengthOf(
   return seats
 }
 
-/**
- * Picks at most `pieces` rooms for `count` people, starting with `centre` and then repeatedly adding the nearest room
- * that still lets the rest fit.
- */
+/** Picks at most `pieces` rooms for `count` people, starting at `centre` and adding the nearest that still lets the rest fit. */
 function gather<R extends SeatingSpace>(
   rooms: readonly R[],
   centre: R,
@@ -255,10 +252,7 @@ function* grown(
   }
 }
 
-/**
- * The cost of `runs`. Separate patches weigh most, then people who sit alone, then the distance from each other and
- * from the best point.
- */
+/** Separate patches cost most, then people who sit alone, then the distance from each other and from the best point. */
 function costOf(runs: readonly SeatRun[], near: Point | undefined): number {
   const count = runs.reduce((sum, run) => sum + run.count, 0)
   const alone = runs.filter(run => run.count === 1).length

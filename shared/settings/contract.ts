@@ -70,7 +70,7 @@ export type ProductionCharges = z.infer<typeof productionCharges>
 
 const settings = z.looseObject({
   /** Absent until the venue has been given a name. */
-  house: z.looseObject(venueSettings.shape).optional(),
+  venue: z.looseObject(venueSettings.shape).optional(),
   selling: z.looseObject(sellingSettings.shape),
 })
 
@@ -83,7 +83,7 @@ export const settingsContract = {
   read: reads('manager').output(settings),
 
   /** `seen` is absent if the venue has not been set up yet. */
-  setHouse: writes('admin')
+  setVenue: writes('admin')
     .input(z.strictObject({ seen: venueSettings.optional(), wanted: venueSettings }))
     .output(z.looseObject(venueSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
@@ -106,10 +106,7 @@ export const settingsContract = {
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
-  /**
-   * The charges apply to every date of the production, including dates added later. Tickets already held or sold keep
-   * their charges.
-   */
+  /** The charges apply to all the production's dates, even those added later. Tickets already held or sold keep theirs. */
   setCharges: writes('manager')
     .input(z.strictObject({ productionId: id, seen: productionCharges, wanted: productionCharges }))
     .output(z.looseObject({}))

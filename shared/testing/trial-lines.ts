@@ -22,10 +22,7 @@ const venue: VenueTerms = {
 /** Nearly every small sheet raises these questions. */
 const routine = /^(hall|on-sale|drafts|undated|no-seat|no-year|no-limit|unpaid|order-notes|unread-columns)$/
 
-/**
- * The import preview of a sheet for a small British venue: its kind, its rows, its questions after `?`, and its
- * rejections after `!`.
- */
+/** A sheet's import preview for a small British venue: its kind, rows, questions (after `?`) and rejections (after `!`). */
 export function trialLines(sheet: string): string[] {
   const table = openTable(strToU8(sheet))
   const kind = kindOf(table)

@@ -22,10 +22,7 @@ const sellingTill = z.looseObject({
     .looseObject({
       id: z.string(),
       since: z.iso.datetime(),
-      /**
-       * The address at which the till last reached this computer. `reachable` means that this computer still has that
-       * address.
-       */
+      /** The address at which the till last reached this computer. `reachable` means that this computer still has it. */
       address: z.string(),
       reachable: z.boolean(),
       /** When the till's certificate expires. `isRenewing` means that the till gets a new one as soon as it is running. */
@@ -38,10 +35,7 @@ export type SellingTill = z.infer<typeof sellingTill>
 
 const invitationsState = z.looseObject({
   tills: z.array(sellingTill),
-  /**
-   * The venue's format version, the highest one that this release supports, and the running tills that only support older
-   * ones.
-   */
+  /** The venue's format version, the highest that this release supports, and the running tills that only support older ones. */
   level: z.looseObject({ house: z.number(), release: z.number(), olderTills: z.array(z.string()) }),
   /** The addresses at which others could reach this computer. Absent if it cannot invite tills. */
   addresses: z.array(z.string()).optional(),

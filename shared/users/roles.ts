@@ -1,9 +1,6 @@
 import { z } from 'zod'
 
-/**
- * User roles. Managers have all cashier permissions, and admins have all manager permissions. Customers can only access
- * their own data.
- */
+/** Managers have all cashier permissions, and admins have all manager permissions. Customers can only access their own data. */
 export const role = z.enum(['customer', 'cashier', 'manager', 'admin'])
 export type Role = z.infer<typeof role>
 

@@ -1,10 +1,7 @@
 import { z } from 'zod'
 import { nothing, number, text } from '../base/action-fields'
 
-/**
- * The subject of each record is the event. Entries are identified by their turn, because a username may be derived from a
- * real name.
- */
+/** Each record's subject is the event. Entries are identified by turn, because a username may be derived from a real name. */
 const ofEntry = z.object({ turn: number })
 
 export const waitingActions = {

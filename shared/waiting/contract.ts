@@ -89,10 +89,7 @@ export const waitingContract = {
   figures: reads('cashier').output(eventIterator(z.looseObject({ lists: z.array(listFigures) }))),
   list: reads('cashier').input(ofEvent).output(eventIterator(waitingList)).errors(refusing('NOT_FOUND')),
 
-  /**
-   * Adds a customer to the end of the list, even if an earlier offer to them has ended. `phone` overrides the number on
-   * their record.
-   */
+  /** Adds a customer to the end of the list, even if an earlier offer to them has ended. `phone` overrides their saved number. */
   enter: writes('cashier')
     .input(ofEntry.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
     .output(done)

@@ -35,10 +35,7 @@ export function offerEnd(
   return new Date(Math.max(endMs, nowMs + foyerMinutes * minuteMs)).toISOString()
 }
 
-/**
- * An accepted offer becomes overdue a quarter of an hour before the start, so that its places can still go to people in
- * the foyer.
- */
+/** An accepted offer is overdue a quarter of an hour before the start, so that its places can still go to people in the foyer. */
 export const acceptedEndMs = ({ start }: EventStartTimes): number => Date.parse(start) - 15 * minuteMs
 
 /** A customer who confirms at the last minute still gets a few minutes. */

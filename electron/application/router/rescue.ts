@@ -9,10 +9,7 @@ import { type RouterOptions, running } from './services'
 import { isUnlocked } from './standstill'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
-  /**
-   * The most recent restore, which outlives the terminal. If the terminal had to restart, `ended` is its previous status
-   * board.
-   */
+  /** The latest restore, which outlives the terminal. If the terminal had to restart, `ended` is its previous status board. */
   let begun: { restoreId: string | undefined; ended: StatusBoard | undefined } | undefined
 
   /** Rescue is unavailable while the nodes are starting or running. */

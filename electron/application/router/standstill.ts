@@ -9,10 +9,7 @@ import type { RouterPage } from './page'
 import type { RouterOptions } from './services'
 
 const unlockedForMs = 15 * 60_000
-/**
- * The topology is polled, because it is assembled from the node agent, the replica and the status, any of which may not
- * exist yet.
- */
+/** The topology is polled, because its sources (the node agent, the replica and the status) may not exist yet. */
 const lookEveryMs = 300
 
 const managerAt = ({ session: { unlocked } }: RouterPage) =>

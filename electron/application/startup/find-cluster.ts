@@ -17,10 +17,7 @@ export interface FoundCluster extends Home {
 
 export const loadClient = () => import('../../cluster/etcd/connection')
 
-/**
- * Returns the cluster formed by the venue's computers, or the one at the given endpoints. If there is neither, starts
- * this computer's own cluster.
- */
+/** Finds the cluster of the venue's computers or at the given endpoints. If there is neither, starts a local one. */
 export async function findCluster(
   options: AppOptions & { onNode?(): void },
   status: StatusBoard,

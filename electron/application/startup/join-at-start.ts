@@ -14,10 +14,7 @@ const markOf = (code: string) =>
 export const hasJoinedWith = async (dataDir: string, code: string): Promise<boolean> =>
   (await keptIn(dataDir).joinedWith.read()) === markOf(code)
 
-/**
- * Handles `--join CODE`. The flag can stay in a service's command line, because each code is used only once. @throws
- * AccessFailure
- */
+/** The `--join CODE` flag can stay in a service's command line, because each code is used only once. @throws AccessFailure */
 export async function joinAtStart(code: string, options: AppOptions): Promise<void> {
   if (await hasJoinedWith(options.dataDir, code)) return
   const { saved } = await openAccess(options, () => undefined)

@@ -43,10 +43,7 @@ const whatToDo = coded.start.decideOrRestore(cliCommand())
 
 const loadTerminal = () => import('./start-terminal')
 
-/**
- * The services and the etcd client take nearly a second to load, so load them while the nodes elect a leader rather than
- * before.
- */
+/** The services and the etcd client take nearly a second to load, so load them while the nodes elect a leader. */
 function loadAhead(): void {
   // A load failure surfaces later, when the module is needed.
   void Promise.allSettled([loadClient(), loadTerminal()])

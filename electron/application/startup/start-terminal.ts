@@ -76,10 +76,7 @@ async function showRecoveries({ isUnderWay }: Recovery, { status, signal }: Term
   for await (const is of statesOf(isUnderWay, signal)) status.recovering(is)
 }
 
-/**
- * All sites on the venue's server, in the order in which they are matched against a path. Nothing else is reachable
- * through the server.
- */
+/** All sites on the venue's server, in the order in which they are matched against a path. Nothing else is served. */
 async function openSites(
   settings: ServerSettings,
   services: Services,

@@ -51,10 +51,7 @@ function shareOut(amount: number, weights: readonly number[]): number[] {
   return parts.map(({ part }) => part)
 }
 
-/**
- * The booking details of the step with this id, or of the sale if there is no such step. A void is attributed to the
- * original seller.
- */
+/** The booking details of this step, or of the sale if there is no such step. A void is attributed to the original seller. */
 export function bookedAs(order: Order, at: string, operationId?: string): Booked {
   const step = order.steps?.find(step => step.operationId === operationId)
   // A cancellation (whose operation id ends in the order's id) is attributed to the original seller and till.

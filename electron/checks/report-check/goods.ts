@@ -18,10 +18,7 @@ export function withoutGoods(order: Order): Order {
   return { ...order, goods: [], totalMinor: order.totalMinor - priceOf(goods), refunds }
 }
 
-/**
- * An order's sales or refunds other than tickets. `what` is a merchandise item's name, `gift-cards`, `donations` or
- * `deposits`.
- */
+/** Sales or refunds other than tickets. `what` is a merchandise item's name, `gift-cards`, `donations` or `deposits`. */
 interface GoodsEntry extends Booked {
   what: string
   pieces: number

@@ -14,10 +14,7 @@ export function dataFolderFailure(path: string, error: unknown): DataFolderFailu
   return new DataFolderFailure(sentenceFor(path, reasonOf(error as NodeJS.ErrnoException)), { cause: error })
 }
 
-/**
- * Converts a start-up error on any file into a one-sentence failure if it was caused by the data folder's disk or
- * permissions. Returns other errors unchanged.
- */
+/** Turns a start-up error into a one-sentence failure if the data folder's disk or permissions caused it. */
 export function startFailure(dataDir: string, error: unknown): unknown {
   const { code = '', path = '' } = (error ?? {}) as NodeJS.ErrnoException
   const isDisk = ['ENOSPC', 'EDQUOT', 'EROFS'].includes(code)
@@ -25,10 +22,7 @@ export function startFailure(dataDir: string, error: unknown): unknown {
   return isDisk || isShut ? dataFolderFailure(dataDir, error) : error
 }
 
-/**
- * Node's recursive mkdir reports "no such file" when the disk rejects new folders. Creating just the first missing folder
- * reveals the real error.
- */
+/** Recursive mkdir reports "no such file" if the disk rejects new folders. Creating just the first reveals the real error. */
 function reasonOf(error: NodeJS.ErrnoException): NodeJS.ErrnoException {
   const { code, syscall, path } = error
   if (code !== 'ENOENT' || syscall !== 'mkdir' || path === undefined) return error

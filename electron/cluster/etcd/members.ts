@@ -78,10 +78,7 @@ async function promoted(
   }
 }
 
-/**
- * Applies a membership change exactly once. If a response is lost, for example during a leader change, it checks the
- * member list before retrying.
- */
+/** Applies a membership change exactly once. If a response is lost, it checks the member list before retrying. */
 async function settled<T>(
   care: ClusterCare,
   change: () => Promise<T>,

@@ -102,10 +102,7 @@ export class ClusterFailure extends MessageError {
       /** The request is invalid regardless of the cluster's contents, which means a bug in our code. */
       | 'malformed'
       | 'permission-denied'
-      /**
-       * Never sent, because the venue's format version is higher than this release supports, or lower than the value
-       * requires.
-       */
+      /** Never sent, because the venue's format version is too high for this release or too low for the value. */
       | 'house-newer'
       | 'house-older'
       /** Never sent, because changes are being recovered after a restore, or an unrecoverable change has locked a key. */
@@ -187,10 +184,7 @@ export interface EtcdMember {
 
 /** Cluster maintenance operations, none of which is needed for a sale. All ids are hexadecimal. */
 export interface ClusterCare {
-  /**
-   * Gets the member list from any responding member, even without a quorum. With `agreed`, it requires a quorum and is
-   * never stale.
-   */
+  /** Any member can answer, even without a quorum. With `agreed`, the list requires a quorum and is never stale. */
   members(options?: { agreed?: boolean }): Promise<EtcdMember[]>
   /** The member's metrics in Prometheus text format; rejects if they cannot be reached. */
   metrics(endpoint: string): Promise<string>
@@ -247,10 +241,7 @@ export interface Connection {
   leases: {
     /** @returns the new lease's id. */
     grant(ttlSeconds: number, options?: CallOptions): Promise<string>
-    /**
-     * Resets the lease to its full TTL. @returns the seconds remaining; fails with `lease-not-found` if the lease has
-     * expired.
-     */
+    /** Resets the lease to its full TTL, or fails with `lease-not-found` if it has expired. @returns the seconds remaining */
     renew(leaseId: string, options?: CallOptions): Promise<number>
     revoke(leaseId: string, options?: CallOptions): Promise<void>
     /** @returns the seconds remaining, or -1 if the lease has expired. */

@@ -14,10 +14,7 @@ export async function* readEach(
   }
 }
 
-/**
- * Reads the given keys, omitting those that do not exist. A long list takes several requests, so it is not read at a
- * single revision.
- */
+/** Omits keys that do not exist. A long list takes several requests, so it is not read at a single revision. */
 export async function readKeys(
   connection: Connection,
   keys: Iterable<string>,

@@ -13,10 +13,7 @@ export const byItself = '--by-itself'
 /** The environment variables that the node agent needs to find etcd. Windows may not have loaded the user's profile at boot. */
 const passedOn = /^(PATH|ETCD_BIN|TICKETCD_CACHE_DIR|ELECTRON_RUN_AS_NODE|(LOCAL)?APPDATA)$/i
 
-/**
- * Registers or unregisters this node agent to start at boot. It runs at every start, so the entry stays correct after an
- * update.
- */
+/** Adds or removes this node agent's boot entry. It runs at every start, so the entry stays correct after an update. */
 export async function startAtBoot(
   script: string,
   dataDir: string,

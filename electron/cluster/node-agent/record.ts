@@ -55,10 +55,7 @@ export const writeRecord = (folder: string, record: VenueRecord) => writeJsonFil
 
 export type AgentMemory = ReturnType<typeof remember>
 
-/**
- * The record of a running node agent. Changes take effect before they are saved, so that a full disk cannot stop a node
- * from stepping down.
- */
+/** Changes to a node agent's record apply before they are saved, so that a full disk cannot stop a node from stepping down. */
 export function remember(folder: string, read: VenueRecord) {
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const listeners: ((before: VenueRecord['roll']) => void)[] = []

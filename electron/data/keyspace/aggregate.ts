@@ -42,10 +42,7 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
 type Json = Record<string, unknown>
 
 export interface Format<Value> {
-  /**
-   * The release that introduced this kind, if 0.9.0 or later. It is stored in each value, so that older tills leave the
-   * value alone.
-   */
+  /** The release that introduced this kind, if 0.9.0 or later. Each value stores it, so that older tills leave it alone. */
   since?: string
   /**
    * The highest `v` that this release supports (default 1), which is the format version that introduced the kind's

@@ -283,10 +283,7 @@ export const config = {
     }),
     { secrets: [], training: 'none', comesBack: 'alone' },
   ),
-  /**
-   * Present only in the temporary cluster used for training. All printed documents are then marked, and the cash drawer
-   * never opens.
-   */
+  /** Present only in the temporary training cluster, where all printed documents are marked and the cash drawer never opens. */
   training: setting('training', z.looseObject({ copiedAt: instant }), {
     secrets: [],
     training: 'none',
@@ -314,10 +311,7 @@ export const config = {
   }),
   /** Written after a restore, because the cluster itself has no record of anything after the backup. */
   restored: setting('restored', restoredCluster, { secrets: [], training: 'none', comesBack: 'never' }),
-  /**
-   * Present while `populate` is running or after it was interrupted. Records how many of the run's batches are known to
-   * be stored.
-   */
+  /** Records how many batches of a running or interrupted `populate` are known to be stored. */
   populate: setting('populate', z.looseObject({ run: z.string(), batchesDone: z.number().int().min(0) }), {
     secrets: [],
     training: 'none',

@@ -22,8 +22,5 @@ export const formatVersions = {
 /** The highest format version that this release supports. */
 export const releaseFormatVersion = Math.max(...Object.values(formatVersions))
 
-/**
- * For a till's record and sequences. The shape is unchanged, but `v` follows the venue's format version, which locks out
- * older tills.
- */
+/** For a till's record and sequences. Only `v` changes: it follows the venue's format version, which locks out older tills. */
 export const risesWithVenue: Format<unknown> = { version: releaseFormatVersion, downgrade: stored => stored }

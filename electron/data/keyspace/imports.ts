@@ -43,10 +43,7 @@ export const importRun = aggregate(
 )
 export type StoredImport = ReturnType<typeof importRun.read>
 
-/**
- * One import of a list, such as customers. Each of its transactions writes this key. Imported records refer to it in
- * `brought`.
- */
+/** One import of a list. Each of its transactions writes this key, and imported records refer to it in `brought`. */
 export const listImport = aggregate('list-import', ['kind', 'importId'], importRecord, {
   kept: false,
   person: 'nobody',
@@ -68,10 +65,7 @@ export const oldCode = aggregate('old-code', ['code', 'orderId'], z.looseObject(
   since: '0.11.0',
 })
 
-/**
- * Records that an agency has had an allocation for a performance. It outlives the allocation, so that the agency's final
- * list is still expected.
- */
+/** Records an agency's allocation for a performance, and outlives it so that the agency's final list is still expected. */
 export const agencyList = aggregate(
   'agency-list',
   ['eventId', 'agency'],

@@ -116,10 +116,7 @@ function hasDonationOrSeason({
   )
 }
 
-/**
- * The tickets that one terminal is about to sell, on the same lease as their claims. `openUntil` is for display on other
- * tills.
- */
+/** The tickets that a terminal is about to sell, on the same lease as their claims. `openUntil` is shown on other tills. */
 export const basket = aggregate(
   'basket',
   ['terminalId', 'basketId'],

@@ -20,10 +20,7 @@ export const mail = aggregate(
     address: z.string().max(254).optional(),
     /** The shop that sold its orders. If that shop signed the user up, the email is sent to their unconfirmed address. */
     shop: z.string().optional(),
-    /**
-     * A shop entered `address` because its customer's address was wrong. The buyer's own address gets no more emails
-     * about the order.
-     */
+    /** A shop entered `address` to correct its customer's. The buyer's own address gets no more emails about the order. */
     isCorrection: z.boolean().optional(),
     /** The recipient is not greeted by name. */
     isNameless: z.boolean().optional(),

@@ -24,10 +24,7 @@ function unpacked(stored: unknown): unknown {
   }
 }
 
-/**
- * A month that was closed for the accountant, with its lines. The lines are packed so that they fit in one request even
- * for a large venue.
- */
+/** A month closed for the accountant. Its lines are packed so that they fit in one request even for a large venue. */
 export const closedMonth = aggregate(
   'month',
   ['month'],

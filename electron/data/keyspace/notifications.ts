@@ -4,10 +4,7 @@ import { instant } from '#shared/events/event'
 import { circular as circularShape } from '#shared/notifications/circular'
 import { aggregate } from './aggregate'
 
-/**
- * A user's subscription to an event. While it is `active`, the user is waiting to be notified that at most `limit` places
- * are left.
- */
+/** A subscription to an event. While it is `active`, the user is waiting to hear that at most `limit` places are left. */
 export const notification = aggregate(
   'notification',
   ['username', 'eventId'],
@@ -16,10 +13,7 @@ export const notification = aggregate(
     active: z.boolean(),
     /** The user has not set a limit. In that case `limit` is 0 and `active` is false. */
     hasNoLimit: z.boolean().optional(),
-    /**
-     * Reaching the limit should trigger a notification. If this is unset, the limit may have been reached long before any
-     * till checked.
-     */
+    /** Reaching the limit should trigger a notification. If unset, it may have been reached long before any till checked. */
     isArmed: z.boolean().optional(),
     /** The user last saw the event as sold out, so they are notified when places become available. */
     waitsForPlaces: z.boolean().optional(),

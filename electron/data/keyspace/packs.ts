@@ -11,10 +11,7 @@ const traits = {
   since: '0.11.0',
 } as const
 
-/**
- * Divides a performance's places among the windows for selling on paper. Every till builds its offline pack from this one
- * value.
- */
+/** Divides a performance's places among the windows for selling on paper. Every till builds its offline pack from this. */
 export const pack = aggregate(
   'pack',
   ['eventId'],

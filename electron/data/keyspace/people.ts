@@ -55,10 +55,7 @@ export const presenterIn = ({ role, state, mergedInto, presenter }: User): strin
 export const passwordMark = (passwordHash = ''): string =>
   createHash('sha256').update(passwordHash).digest('base64url')
 
-/**
- * The owner of a lower-case email address. It is created only if absent, so two tills can never assign the address to
- * different people.
- */
+/** The owner of a lower-case email address. It is created only if absent, so two tills cannot assign it to different people. */
 export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }), {
   kept: false,
   person: 'by-own-rule',
@@ -93,10 +90,7 @@ export const purchase = aggregate(
   },
 )
 
-/**
- * An invoice of an erased customer. When the accounts no longer require its address, the address is deleted, followed by
- * this key.
- */
+/** An erased customer's invoice. Once the accounts no longer need its address, the address and then this key are deleted. */
 export const keptInvoice = aggregate('kept-invoice', ['issuedAt', 'orderId'], z.looseObject({}), {
   kept: false,
   person: 'by-own-rule',

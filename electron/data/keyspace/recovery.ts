@@ -52,10 +52,7 @@ export const recovered = aggregate(
   'recovered',
   ['changeId'],
   z.looseObject({
-    /**
-     * The content of the audit record, for a change that was recovered without its record. Reports and the audit read
-     * this instead.
-     */
+    /** The audit record's content, for a change recovered without its record. Reports and the audit read this instead. */
     deed: deed.optional(),
   }),
   { ...common, kept: false, person: 'nobody', comesBack: 'alone' },

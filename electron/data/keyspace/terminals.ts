@@ -15,10 +15,7 @@ import { aggregate } from './aggregate'
 import { risesWithVenue } from './format-versions'
 import { shortOrder, storedOrder } from './inventory'
 
-/**
- * A till that has been enrolled at some point. Its id is never reused. `folder` distinguishes a cloned data folder from
- * the original.
- */
+/** A till that was once enrolled. Its id is never reused. `folder` distinguishes a cloned data folder from the original. */
 export const terminal = aggregate(
   'terminal',
   ['terminalId'],
@@ -78,10 +75,7 @@ export const terminal = aggregate(
     isReentryDue: z.boolean().optional(),
     /** Recorded when the numbers were read: the last shift that the cluster had, and the days that may be incomplete. */
     gap: z.looseObject({ lastShift: z.number().int(), days: doubtedDays }).optional(),
-    /**
-     * The restored cluster that the till joined. Cleared once it is known whether a lost till printed documents under the
-     * same id.
-     */
+    /** The restored cluster that the till joined. Cleared once it is known whether a lost till printed under the same id. */
     ownPaperDueIn: z.string().optional(),
     skippedPapers: skippedPapers.optional(),
   }),
@@ -220,10 +214,7 @@ export const deed = z.looseObject({
 })
 export type AuditedAction = z.infer<typeof deed>
 
-/**
- * An action in its terminal's audit trail. `hash` covers the record and the previous hash, so that a missing record is
- * detected.
- */
+/** An action in a terminal's audit trail. `hash` covers the record and the previous hash, so that gaps are detected. */
 export const audit = aggregate(
   'audit',
   ['terminalId', 'n'],

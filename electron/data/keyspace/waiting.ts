@@ -18,10 +18,7 @@ export const wish = aggregate(
     phone: z.string().max(40).optional(),
     /** The start time for which the customer is waiting in the foyer, so that it lapses if the performance is postponed. */
     hereFor: instant.optional(),
-    /**
-     * The reservation that was made as the offer, or the sale that fulfilled the entry without an offer. Its state shows
-     * the outcome.
-     */
+    /** The reservation made as the offer, or the sale that fulfilled the entry without one. Its state shows the outcome. */
     orderId: id.optional(),
     /** The overdue reservations that were to be released for an offer. */
     needed: z.array(id).optional(),

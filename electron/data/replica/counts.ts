@@ -9,10 +9,7 @@ export function unloadedUntil({ inventories }: ReplicaState): string | undefined
   return Number.isFinite(latestMs) ? new Date(latestMs).toISOString() : undefined
 }
 
-/**
- * This terminal's answer to an integrity check: the number of slots taken in each area, by state. Unloaded events are
- * omitted.
- */
+/** This terminal's answer to an integrity check: the slots taken in each area of its loaded events, counted by state. */
 export function takenIn(state: ReplicaState): StoredShown['taken'] {
   const taken: StoredShown['taken'] = {}
   const returning = [...state.returning.values()]

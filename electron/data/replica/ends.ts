@@ -18,10 +18,7 @@ export function noteClaim(state: Ends, kv: KeyValue, claim: Claim | undefined): 
 /** Appears in the text of every reserved order, whichever build wrote it, and in few other orders. */
 const reservedText = '"status":"reserved"'
 
-/**
- * Tracks the expiry of a reserved order. Orders are long and arrive with every sale of every till, so only those
- * containing `reservedText` are parsed.
- */
+/** Tracks a reservation's expiry. Orders are long and arrive with every sale, so only those with `reservedText` are parsed. */
 export function noteOrder(state: Ends, kv: KeyValue): void {
   const decoded = kv.value.includes(reservedText) ? keyspace.order.decode(kv.value) : undefined
   const order = decoded?.ok ? decoded.value : undefined

@@ -14,10 +14,7 @@ interface OpeningOptions {
   onRead(eventId: string, changes: Iterable<KeyValueChange>): void
 }
 
-/**
- * Loads a shelved event when it is requested, when its places change or when it is unshelved. An event stays loaded until
- * the till exits.
- */
+/** Loads a shelved event when it is requested or unshelved, or its places change. It stays loaded until the till exits. */
 export function createOpening({ connection, state, now, onRead }: OpeningOptions) {
   const opened = new Set<string>()
   /** The events being read, with the changes that the watch has delivered during the read. */
@@ -25,10 +22,7 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
   let isClosed = false
   const isUnloaded = (eventId: string) => state().inventories.get(eventId)?.unloaded === true
 
-  /**
-   * A read is at least as recent as the replica. If it is more recent, the watch replays some changes and converges on
-   * the same state.
-   */
+  /** A read is never older than the replica. If it is newer, the watch replays some changes and reaches the same state. */
   async function read(eventId: string, meanwhile: readonly KeyValueChange[]): Promise<void> {
     const picture = state()
     const newest = new Map<string, KeyValueChange>()

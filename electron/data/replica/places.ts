@@ -44,10 +44,7 @@ export function typesSelling(state: ReplicaState, place: Place): TicketType[] {
   return types.filter(type => isSoldBy(type, found)).sort((a, b) => a.rank - b.rank)
 }
 
-/**
- * A place that must be unclaimed. It is either a requested place, or a rival whose claim would rule out the requested
- * place in `ends`.
- */
+/** A place that must be unclaimed: a requested place, or a rival whose claim would rule out the requested place in `ends`. */
 export type RequiredPlace = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
   placeLabel: string
   ends?: EndedPlace

@@ -12,10 +12,7 @@ export type ArchiveBoundary = Pick<
 /** The kinds of key that a till reads only when a shelved event is opened. Their keys begin with the event's id. */
 export const shelvedKinds = [keyspace.claim, keyspace.lent]
 
-/**
- * @returns a test for whether an event is shelved. An event that is listed at `nowMs` is never shelved, regardless of
- * other tills' clocks.
- */
+/** An event that is listed at `nowMs` is never shelved, regardless of other tills' clocks. */
 export function shelvedBy(
   shelf: ArchiveBoundary | undefined,
   nowMs: number,
@@ -35,10 +32,7 @@ export function eventOfPlace(key: string): string | undefined {
   return isPlace ? key.slice(start, key.indexOf(':', start)) : undefined
 }
 
-/**
- * The events whose places the till has loaded. Background jobs only look at these, so that their cost does not grow over
- * the years.
- */
+/** Background jobs only look at the events whose places are loaded, so that their cost does not grow over the years. */
 export function loadedEvents({ inventories }: Pick<ReplicaState, 'inventories'>): Event[] {
   const events: Event[] = []
   for (const { event, unloaded } of inventories.values()) if (event && !unloaded) events.push(event.value)

@@ -32,10 +32,7 @@ export function shownText(kept: AreaState, capacity: number): string {
   return withSlots(text, others)
 }
 
-/**
- * The number of places that are unavailable beyond those claimed. A wheelchair place that replaces two seats has one
- * claim, but uses up both seats.
- */
+/** The number of places that are unclaimed but unavailable. A wheelchair place with one claim can use up two seats. */
 export function lostToRivals(kept: AreaState): number {
   let lost = 0
   for (const slot of kept.section ? rivalsIn(kept.section).bySlot.keys() : []) {

@@ -32,10 +32,7 @@ export interface AreaState {
   section?: Section | undefined
 }
 
-/**
- * One event with its areas, ticket types and claims. `event` may still be missing when its areas or claims have already
- * arrived.
- */
+/** One event with its areas, ticket types and claims. The areas or claims may arrive before `event` does. */
 export interface EventInventory {
   event: Versioned<Event> | undefined
   areas: Map<string, AreaState>
@@ -213,8 +210,5 @@ export function nothingTouched(): Touched {
   }
 }
 
-/**
- * The `detail` of the audit record for a moved or released basket. `terminalId` is the till that now has it, or that
- * released it.
- */
+/** The audit record's `detail` for a moved or released basket. `terminalId` is the till that now has it or released it. */
 export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }

@@ -48,17 +48,11 @@ const int64s = (factor: number) => (values: readonly unknown[]) => {
   return data
 }
 
-/**
- * A string takes four words: its length, followed by either up to twelve inline bytes, or a prefix and a pointer to
- * DuckDB's copy.
- */
+/** A string takes four words: its length, then either up to twelve inline bytes, or a prefix and a pointer to DuckDB's copy. */
 const textWords = 4
 const inlineBytes = 12
 
-/**
- * DuckDB stores its own copy of each long string. The rows of an order share most strings, so a repeated string is stored
- * only once.
- */
+/** DuckDB copies each long string. The rows of an order share most strings, so a repeated string is stored only once. */
 function texts(values: readonly unknown[], vector: Vector) {
   const words = new Int32Array(textWords * values.length)
   const bytes = new Uint8Array(words.buffer)

@@ -8,10 +8,7 @@ import type { AnyTable } from './schema/tables'
 import type { Replacement, Store, WarehousePosition } from './store'
 import { withBlocks } from './with-blocks'
 
-/**
- * The warehouse's progress. `rebuilding` means that everything is being reloaded, with `done` of about `total` records so
- * far.
- */
+/** `rebuilding` means that the whole warehouse is being reloaded, with `done` of about `total` records so far. */
 export type LoaderState =
   | { phase: 'rebuilding'; done: number; total: number }
   | { phase: 'live'; revision: number }
@@ -34,10 +31,7 @@ export interface Loader {
   close(): Promise<void>
 }
 
-/**
- * Changes are batched, because a write's overhead equals that of a hundred orders, and users do not need fresher figures
- * than this.
- */
+/** Changes are batched, because a write's overhead equals that of a hundred orders, and users need no fresher figures. */
 const betweenWritesMs = 500
 /** How often the position is saved while the venue is idle, so that a restart has little to catch up on. */
 const quietPositionMs = 10_000
@@ -219,10 +213,7 @@ async function countOf(connection: Connection): Promise<number> {
   return count
 }
 
-/**
- * Includes the audit trail if the venue has gift cards, or has undone an import of some. The trail records when a manager
- * issued a card.
- */
+/** Includes the audit trail, which records when managers issued gift cards, if the venue has any or undid an import of some. */
 async function withGifts(connection: Connection, revision: number): Promise<string[]> {
   for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
     const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })

@@ -9,10 +9,7 @@ const mark = 'to_purge'
 /** The retry delay after a failed purge. It is long because a purge blocks reports and needs space for a second file. */
 const afterFailureMs = 3_600_000
 
-/**
- * The DuckDB file. Deleted rows remain in it until their space is reused, so only a fresh copy is guaranteed not to
- * contain them.
- */
+/** Deleted rows remain in the DuckDB file until their space is reused, so only a fresh copy is sure not to contain them. */
 export interface StoreFile {
   readonly writer: DuckDBConnection
   /** Runs `work` on a separate connection, at a time when the file is not being replaced. */

@@ -131,10 +131,7 @@ function creating({ name, columns }: AnyTable): string {
   return `CREATE OR REPLACE TABLE ${name} (${parts.join(', ')})`
 }
 
-/**
- * Appends any optional columns missing from the end of a table. @returns false if the table is missing or differs in
- * another way
- */
+/** Appends a table's missing trailing optional columns. @returns false if the table is missing or differs in another way */
 async function widened(writer: DuckDBConnection, { name, columns }: AnyTable): Promise<boolean> {
   const found = await writer.runAndReadAll(
     'SELECT column_name, data_type FROM duckdb_columns() WHERE table_name = $1 ORDER BY column_index',

@@ -52,10 +52,7 @@ async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindowR
   return (await platform.session.open(page)) ? { ended: Promise.resolve(false), isOwn: false } : 'noBrowser'
 }
 
-/**
- * Writes a page that redirects to `address`. This keeps the token off the command line, which any local user can see;
- * only the owner can read the file.
- */
+/** Writes an owner-only page that redirects to `address`, to keep the token off the command line, which any user can see. */
 async function openingPage(profile: string, address: string): Promise<string> {
   await mkdir(profile, { recursive: true, mode: 0o700 })
   const path = join(profile, 'open.html')

@@ -15,10 +15,7 @@ import { openAppWindow, type Showing } from './app-window'
 import { startAtOwnAddress } from './own-address'
 import { print, say, sayAddress, sayOnDesktop } from './say'
 
-/**
- * How long a page can be disconnected before it is considered closed. In a browser that we do not control, it may just be
- * reloading.
- */
+/** A page counts as closed after being disconnected this long. In a browser that we do not control, it may be reloading. */
 const closedAfterMs = { ownBrowser: 500, otherBrowser: 5_000 }
 
 const forever = (): Promise<never> => new Promise(() => {})

@@ -3,10 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir, uptime } from 'node:os'
 import { join, resolve } from 'node:path'
 
-/**
- * Temporary folders for documents that are open in a viewer. Only this user can read them, because anyone with a ticket's
- * code can get in.
- */
+/** Temporary folders for open documents. Only this user can read them, because anyone with a ticket's code can get in. */
 export interface DocumentFolders {
   /** Creates a new temporary folder, because a viewer may still have an earlier document of the same name open. */
   add(): string

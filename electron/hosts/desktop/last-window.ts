@@ -4,10 +4,7 @@ import { offer } from './dialogs'
 import { end, isEnding } from './ending'
 import { desktopText } from './users-choice'
 
-/**
- * The till that runs the nodes asks for confirmation before its last window closes, so nothing is lost if the user keeps
- * it open.
- */
+/** The till that runs the nodes asks before its last window closes, so nothing is lost if the user keeps it open. */
 export function askInLastWindow(terminal: App): void {
   app.on('browser-window-created', (_event, window) =>
     window.on('close', event => {

@@ -24,10 +24,7 @@ async function keyring(): Promise<Keyring> {
   }
 }
 
-/**
- * Encrypts with the system's keyring. Without a keyring, Electron would use a publicly known password, so the secrets
- * are then stored unencrypted in the file.
- */
+/** Without a system keyring, Electron would use a publicly known password, so the secrets are then stored unencrypted. */
 export const systemSecrets: SecretStore = {
   async keptBy() {
     const system = await keyring()

@@ -23,10 +23,7 @@ export interface DesktopWindowOptions {
 /** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
 const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
 
-/**
- * Opens a window for this terminal. It stays hidden until its page has rendered; if that fails, `giveUp` is called with
- * the reason.
- */
+/** The window stays hidden until its page has rendered. If that fails, `giveUp` is called with the reason. */
 export function openWindow(
   { url, preload, dataDir, isKiosk, log }: DesktopWindowOptions,
   giveUp: (why: string) => void,

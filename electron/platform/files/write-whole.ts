@@ -3,10 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { open, rename, rm, syncFolder } from '../os/file-system'
 
-/**
- * Writes a file atomically and durably: a power cut leaves the old or the new content, and only the new once this has
- * resolved. Readable by the owner only.
- */
+/** Writes a file atomically, so that only its owner can read it. Once this has resolved, the content survives a power cut. */
 export async function writeWhole(path: string, content: string | AsyncIterable<Uint8Array>): Promise<void> {
   const draft = `${path}.${randomUUID()}`
   try {

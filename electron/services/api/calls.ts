@@ -61,10 +61,7 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
     replica.state.presences.has(owner) &&
     clock.now() - Date.parse(at) < givenUpAfterMs
 
-  /**
-   * A full store accepts no new calls, but can still return the outcome of finished ones. An unfinished call may have
-   * created its order.
-   */
+  /** A full store rejects new calls, but still returns finished ones. An unfinished call may have created its order. */
   async function endedCall(key: string, full: ClusterFailure): Promise<KeyValue> {
     const kv = await connection.get(key)
     if (!kv) throw new Refusal('STORAGE_FULL', {})

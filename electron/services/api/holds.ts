@@ -11,10 +11,7 @@ import type { Unattended } from '../selling'
 import { basketsOf, isRevoked } from './keys'
 import { publishedInventory } from './programme'
 
-/*
- * A hold is a basket on an unattended terminal. It is identified by its order id, which does not change when the basket
- * moves.
- */
+/* A hold is a basket on an unattended terminal, identified by its order id, which stays the same when the basket moves. */
 
 const basketOf = (state: ReplicaState, key: ApiKey, holdId: string) =>
   basketsOf(state, key).find(({ orderId }) => orderId === holdId)

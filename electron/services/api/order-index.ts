@@ -46,10 +46,7 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
     for (const key of orders) known?.changed.add(key)
   })
 
-  /**
-   * Every sale and step updates a terminal's sequences, so the newest `ledger:` key gives the revision that the replica
-   * must reach.
-   */
+  /** Every sale and step updates a `ledger:` key, so the newest one gives the revision that the replica must reach. */
   async function catchUp(): Promise<number> {
     const prefix = keyspace.ledger.prefix()
     const { kvs, revision } = await connection.range(prefix, prefixEnd(prefix), { keysOnly: true })

@@ -55,10 +55,7 @@ export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { ke
         .catch(error => Promise.reject(explained(error, situation)))
     },
 
-    /**
-     * Always sets a reference, because a card refund without one is treated as a job for a till's card terminal. @throws
-     * `NOT_DUE`
-     */
+    /** Always sets a reference, because a card refund without one is a job for a till's card terminal. @throws `NOT_DUE` */
     payBack: ({ refundId, reference = key.name }: ApiInput<'createRefund'>) =>
       selling.paidByShop(by, { ...step, shop: key.name, refundId, reference }).catch((error: unknown) => {
         throw isRefusal(error, 'ORDER_IS') ? apiError('NOT_DUE') : error

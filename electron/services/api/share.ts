@@ -32,10 +32,7 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
   const reservations = followReservations(options)
   const turns = new Map<string, BulkheadPolicy>()
 
-  /**
-   * The events for which a request would exceed the key's share. A hold can always shrink, and `take` refuses an unknown
-   * event.
-   */
+  /** The events where a request would exceed the key's share. A hold can always shrink, and `take` refuses unknown events. */
   function overrun(key: ApiKey, { holdId, tickets }: HoldRequest, all: readonly Unpaid[]) {
     return [...new Set(tickets.map(ticket => ticket.eventId))].flatMap(eventId => {
       const wanted = tickets

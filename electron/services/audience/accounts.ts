@@ -35,10 +35,7 @@ const ownOrder = (order: Order) => ({
   refunds: order.refunds.map(one => only(one, 'method', 'status', 'amountMinor', 'at')),
 })
 
-/**
- * The self-service version of a customer's export. It omits cashier names, staff notes and reasons, and any code that
- * could be used to pay.
- */
+/** A customer's self-service export omits cashier names, staff notes and reasons, and any code that could be used to pay. */
 const ownData = ({ records, orders, ...rest }: PersonExport) => ({
   ...rest,
   records: records.map(({ notes: _, ...record }) => record),

@@ -21,10 +21,7 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
   const byCode = (codes: string[]) =>
     slowed(parts, visit, { of: 'code', counts: 'refused' }, () => orderByCode(parts, codes))
 
-  /**
-   * Order numbers are sequential, so an attacker could try many card digits for one order, or the same digits for many.
-   * Both are throttled.
-   */
+  /** Order numbers are sequential, so trying many card digits for one order, or the same digits for many, is throttled. */
   function byCard(number: string, lastFour: string) {
     const guess = { of: 'card', counts: 'refused' } as const
     return slowed(parts, visit, { ...guess, about: 'of any order' }, () =>

@@ -94,10 +94,7 @@ export function createVisits(
     all: all as ReadonlySet<Visit>,
     of: (origin: Origin, closed: AbortSignal): Visit => attended(origin, closed).visit,
 
-    /**
-     * Attaches a phone's connection to the visit with this key, if it is still active. @returns the key of the
-     * connection's resulting visit
-     */
+    /** Attaches a phone's connection to this visit, if it is still active. @returns the key of the resulting visit */
     rejoin(origin: Origin, closed: AbortSignal, key = ''): string | undefined {
       if (origin.at === 'foyer') return undefined
       const own = attended(origin, closed)

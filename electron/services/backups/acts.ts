@@ -62,10 +62,7 @@ export interface BackupRunOptions {
 
 type BackupFindings = NonNullable<Backup['found']>
 
-/**
- * The backup operations, each written to the audit trail. They throw BackupFailure, LocalClusterFailure and
- * ClusterFailure.
- */
+/** Each backup operation is written to the audit trail. They throw BackupFailure, LocalClusterFailure and ClusterFailure. */
 export function createActs(options: ActsOptions) {
   const { connection, replica, auditLog, terminalId, clock, log, binary, dataDir, home } = options
   const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 + usualWay.restsAtMostMs } = options

@@ -1,7 +1,4 @@
-/**
- * A mount point often remains after its drive is unplugged. Anything written there ends up on the computer's own disk,
- * but looks like a backup.
- */
+/** A mount point can outlast its unplugged drive. Files written there look like backups, but are on the computer's own disk. */
 
 import { realpath, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'

@@ -10,10 +10,7 @@ import type { AuditLog } from '../../terminal/audit-log'
 
 const setting = keyspace.config.restored
 
-/**
- * This computer's till id is known only once the venue is restored. If `by` is missing, the till is recorded in place of
- * the user.
- */
+/** This computer's till id is known only once the venue is restored. Without `by`, the till is recorded as the user. */
 const owedRecord = restoredCluster.partial({ terminalId: true, by: true })
 
 /** The step that records a restore. It is kept in the data folder until it is written to the cluster. */

@@ -55,10 +55,7 @@ export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: Back
 /** Long enough for the tills to replay their last sales. */
 const recoveredMs = 2 * 60_000
 
-/**
- * After a failover, one computer holds the only copy of the data, and the latest backups may have been lost with the
- * failed computer.
- */
+/** After a failover, one computer holds the only copy of the data, and the latest backups may be lost with the failed one. */
 export const dueAfterTakeOver = (
   startedAt: number,
   lastAt: number | undefined,

@@ -41,10 +41,7 @@ export async function checkDate(
   }
 }
 
-/**
- * Postpones the event, then the reservations and holds that would expire on its old date. A retry completes any remaining
- * work.
- */
+/** Postpones the event, then the reservations and holds that would expire on its old date. A retry finishes the work. */
 export async function postpone(
   parts: CancellationDependencies,
   by: Approved,
@@ -55,10 +52,7 @@ export async function postpone(
   return event
 }
 
-/**
- * Moves reservation and hold deadlines that were tied to the old start `from`, keeping the same offset from the new
- * start. Idempotent.
- */
+/** Moves reservation and hold deadlines tied to the old start `from` to the same offset from the new start. Idempotent. */
 export async function shiftDeadlines(
   parts: CancellationDependencies,
   by: Approved,

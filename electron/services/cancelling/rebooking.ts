@@ -148,10 +148,7 @@ function dearerThanPaid(
   return byPaid
 }
 
-/**
- * Pays an amount from the gift cards that received the refund for the lost tickets. A card issued for that refund is used
- * first.
- */
+/** Pays from the gift cards that received the refund for the lost tickets. A card issued for that refund is used first. */
 function creditIn(
   { refunds }: Order,
   lostIn: string,

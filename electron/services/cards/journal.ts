@@ -23,10 +23,7 @@ export interface CardJournalEntry {
   closes?: { tillMinor: number; day: string; by: string }
 }
 
-/**
- * The tasks of a till's card terminal. Each line of the file is a complete entry and supersedes earlier lines for the
- * same task.
- */
+/** The tasks of a till's card terminal. Each line is a complete entry that supersedes earlier lines for the same task. */
 export interface CardJournal {
   get(taskId: string): CardJournalEntry | undefined
   /** Ordered by last change, oldest first. */

@@ -61,10 +61,7 @@ export function createTasks(options: TasksOptions) {
     return outcome
   }
 
-  /**
-   * Queries the terminal about the unanswered task, immediately and then after each pause. @returns whether no unanswered
-   * task remains
-   */
+  /** Queries the terminal about the unanswered task, now and after each pause. @returns whether no unanswered task remains */
   async function findOut(pauses: readonly number[]): Promise<boolean> {
     const open = journal.all().find(({ sentAfter }) => sentAfter)
     if (!open?.sentAfter) return true

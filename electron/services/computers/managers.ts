@@ -29,10 +29,7 @@ export function rememberingManagers({ connection, replica }: Uses<'connection' |
   }
 }
 
-/**
- * Checks a password without a cluster. A till with no saved managers accepts any password; otherwise it could never be
- * repaired.
- */
+/** Needs no cluster. A till with no saved managers accepts any password, because it could otherwise never be repaired. */
 export function checkingManagers(kept: Managers, clock: Clock) {
   const pauses = createSignInPauses(clock)
   return async ({ username, password }: { username: string; password: string }): Promise<void> => {

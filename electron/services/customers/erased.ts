@@ -79,10 +79,7 @@ export async function eraseDoubles(
   return all
 }
 
-/**
- * An erasure that is recovered late misses any data that the person has acquired since the restore. This erases that data
- * too.
- */
+/** An erasure that is recovered late misses any data acquired since the restore. This erases that data too. */
 export async function finishErasures(connection: Connection, { moment, usernames, orderIds }: Erased) {
   const { purchase, email } = keyspace
   const all = new Set(orderIds)

@@ -25,10 +25,7 @@ export function requireFew(records: readonly PersonRecord[]): void {
   if (records.length > linkedAtMost) throw new Refusal('TOO_MANY_LINKED', { most: linkedAtMost })
 }
 
-/**
- * Otherwise the person who registered one record could access the other's orders with their password, or receive emails
- * about them.
- */
+/** Otherwise whoever registered one record could access the other's orders with their password, or get emails about them. */
 function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
   const account = [kept, double].find(({ user }) => user.passwordHash !== undefined)
   if (!account) return

@@ -9,10 +9,7 @@ const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as cons
 export const outweighs = (answer: Consent, other: Consent | undefined) =>
   !other || answer.at > other.at || (answer.at === other.at && !answer.isGiven)
 
-/**
- * Both records after a merge. The kept record gains any missing details and newer consents, and the duplicate records
- * which ones it contributed.
- */
+/** After a merge, the kept record gains missing details and newer consents, and the duplicate records which ones it gave. */
 export function withDetailsGiven(double: User, kept: User): [double: User, kept: User] {
   const fields = details.filter(field => double[field] && !kept[field])
   const answers = Object.entries(double.consents ?? {}).filter(([purpose, answer]) =>
@@ -59,10 +56,7 @@ export function withoutDetailsOf(double: User, above: readonly User[]): User[] {
 export const withDetailsOf = (double: User, above: readonly User[]): User[] =>
   passedOn([double, ...above.map((kept, at) => withDetailsTaken(above[at - 1] ?? double, kept))])
 
-/**
- * The changes to a duplicate when the kept record opts out. The duplicate opts out too, so that a split cannot restore an
- * earlier answer.
- */
+/** When the kept record opts out, its duplicate opts out too, so that a split cannot restore an earlier answer. */
 export function noPassedDown({ consents, gave }: User, purpose: string, no: Consent): Partial<User> {
   const { [purpose]: _earlier, ...replaced } = gave?.replaced ?? {}
   return { consents: { ...consents, [purpose]: no }, gave: gave && { ...gave, replaced } }

@@ -17,10 +17,7 @@ export interface PersonRecord {
   user: User
 }
 
-/**
- * The maximum number of records in a household, or for a customer and their duplicates. They are all written in one
- * transaction.
- */
+/** The maximum number of records in a household, or for a customer and their duplicates. One transaction writes them all. */
 export const linkedAtMost = 12
 
 export const profileOf = (user: User): Profile => profile.parse(user)

@@ -13,10 +13,7 @@ import { createProvenAddresses, type ProvenAddresses } from './proven-address'
 import { buyerOf, personOf, reachable } from './records'
 import { createRetention, type Retaining } from './retention'
 
-/**
- * The venue's customers. Responses never include a hash. Given the username of a merged record, a method acts on the
- * customer that it was merged into.
- */
+/** Responses never include a hash. Given a merged record's username, a method acts on the customer it was merged into. */
 export interface Customers
   extends CustomerAccounts,
     Profiles,

@@ -4,10 +4,7 @@ import type { PlaceSelection } from '#shared/selling/contract'
 import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf } from '../../data/replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]
-/**
- * The simulated cashier leaves a tenth of each event's capacity, and at least this many places, for the person at the
- * counter.
- */
+/** The simulated cashier leaves a tenth of each event's capacity, and at least this many places, for the real cashier. */
 const leftAtLeast = 20
 /** She also leaves this many places of each ticket type. */
 const leftOfType = 10

@@ -24,10 +24,7 @@ const kindsOfVenue = [event, ticketType, terminal, venue, reentry, doorQuestion]
 const sameClockMs = 60_000
 const ordersAtOnce = 200
 
-/**
- * Keeps the door list in sync with the cluster. Runs on every till, because any of them may be used as the door when the
- * network fails.
- */
+/** Keeps the door list in sync on every till, because any of them may be used as the door when the network fails. */
 export function followCluster(options: DoorFollowOptions): BackgroundJob {
   const { connection, replica, terminalId, log, orders, door } = options
   const { list, own } = door
@@ -43,7 +40,7 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
 
   function takeVenue(): void {
     isVenueDue = false
-    list.setHouse(doorVenueOf(replica.state, terminalId, list.now()))
+    list.setVenue(doorVenueOf(replica.state, terminalId, list.now()))
   }
 
   function takeClock(): void {
@@ -85,10 +82,7 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
       }
   }
 
-  /**
-   * An order that returned all its places has no claim. Finding it requires scanning every order, so only an open door
-   * does that.
-   */
+  /** An order that returned all its places has no claim. Finding it takes a scan of all orders, so only an open door does it. */
   async function readWhole(isDoor: boolean): Promise<void> {
     const orderIds = new Set(list.orders.keys())
     if (isDoor) {

@@ -218,10 +218,7 @@ function straysOf(
   }))
 }
 
-/**
- * Everyone who was admitted twice or without a valid ticket, or was refunded afterwards, according to the scans that have
- * reached the cluster.
- */
+/** Everyone who was admitted twice or without a valid ticket, or refunded afterwards, according to the cluster's scans. */
 export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   const performance = list.performance(eventId)
   if (!performance) return []

@@ -8,10 +8,7 @@ type CardTotalDependencies = Uses<'connection' | 'replica'>
 type CardTotals = Record<'dayMinor' | 'shiftMinor', number>
 const noCards: CardTotals = { dayMinor: 0, shiftMinor: 0 }
 
-/**
- * Each till's card takings on the shift's day and within the shift. A correction is attributed to the till and time of
- * the original payment.
- */
+/** Each till's card takings on the shift's day and within the shift. A correction counts at its payment's till and time. */
 export async function cardsByTill(
   { connection, replica }: CardTotalDependencies,
   { day, currency, number }: Shift,

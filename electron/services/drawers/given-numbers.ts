@@ -8,10 +8,7 @@ import type { PersistedValue } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { skipping } from './skipping'
 
-/**
- * The highest numbers that this till has seen any till issue. They are stored in its data folder, so that a cluster
- * restored from a backup does not reuse them.
- */
+/** The highest numbers seen from any till. They are stored in the data folder, so that a restored cluster cannot reuse them. */
 export interface GivenNumbers {
   /** Whether this till has seen higher numbers than these. */
   isAheadOf(numbers: LastDrawerNumbers): boolean
@@ -22,10 +19,7 @@ export interface GivenNumbers {
    * @throws ClusterFailure
    */
   skipLost(): Promise<void>
-  /**
-   * Tracks the numbers that other tills issue, and skips lost ones. Must start after the audit log has been given the
-   * till's journal.
-   */
+  /** Tracks the numbers that other tills issue, and skips lost ones. Must start after the audit log has the till's journal. */
   follow(): BackgroundJob
 }
 

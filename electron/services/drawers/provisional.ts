@@ -15,10 +15,7 @@ const lookAgainMs = 500
 /** Counts entered while the cluster was unreachable. They survive a restart. */
 export interface ProvisionalCounts {
   list(): ProvisionalCount[]
-  /**
-   * Keeps a count until it has been used to close its shift. Only a shift's first count is kept. @throws Refusal
-   * `DISK_FAILED`
-   */
+  /** Keeps a shift's first count, and no later one, until it has been used to close the shift. @throws Refusal `DISK_FAILED` */
   add(count: ProvisionalCount): Promise<ProvisionalCount>
   close(): Promise<void>
 }

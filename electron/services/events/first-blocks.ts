@@ -44,10 +44,7 @@ export async function firstBlocks(
   return blocks
 }
 
-/**
- * The original's own blocks, excluding those from its plan, adjusted for `copy`. A release time keeps its offset from the
- * start.
- */
+/** The original's blocks, except those from its plan, adjusted for `copy`. A release time keeps its offset from the start. */
 async function copiedBlocks(
   { connection, replica }: Uses<'connection' | 'replica'>,
   by: Actor,

@@ -13,10 +13,7 @@ export function movingWith(from: string, to: string, timeZone = 'UTC') {
   return { time: later(after - before), day: later(midnight(after) - midnight(before)) }
 }
 
-/**
- * Moves a ticket type's end of sale along with the new start. A sale that ends before the last day, such as an early-bird
- * offer, is not reopened.
- */
+/** Moves the end of sale with the start. A sale that ends before the last day, such as an early-bird offer, is not reopened. */
 export function closingWith(type: TicketType, from: string, to: string, timeZone?: string): TicketType {
   const { salesUntil } = type
   const isOnTheNight = salesUntil && Date.parse(salesUntil) > Date.parse(from) - dayMs

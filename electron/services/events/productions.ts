@@ -85,10 +85,7 @@ function withTimes(details: EventDetails, times: RunTimes): EventDetails {
 const performancesOf = (state: ReplicaState, productionId: string, nowMs: number) =>
   openEvents(state, nowMs).filter(({ event }) => productionOf(event) === productionId)
 
-/**
- * The performance's id is derived from its production and start. So two tills adding the same date, or a request and its
- * retry, write the same key, and only one succeeds.
- */
+/** The id is derived from the production and start, so if two tills or a retry add the same date, only one write succeeds. */
 async function addPerformance(
   options: MakingOptions,
   by: Actor,

@@ -123,10 +123,7 @@ function stretchesOf(state: ReplicaState, eventId: string, hold: BlockWhy): Plac
   )
 }
 
-/**
- * Does what a manager would do at the counter: takes the places from their hold, makes them free of charge, and completes
- * the sale.
- */
+/** Takes the places from their hold, makes them free of charge and completes the sale, as a manager would at the counter. */
 async function invite(
   options: GuestListDependencies,
   by: Approved,

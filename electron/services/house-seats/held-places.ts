@@ -19,10 +19,7 @@ export function heldPlaces({ inventories }: ReplicaState, eventId: string): Held
   )
 }
 
-/**
- * The `places` that are now due for release under their hold kind's rule. A block with its own expiry time follows that
- * instead.
- */
+/** The `places` now due for release under their hold kind's rule. A block with its own expiry time follows that instead. */
 export function dueAmong(
   state: ReplicaState,
   event: Event,

@@ -20,10 +20,7 @@ export function framed(
   return { ...letter, body: [text.greeting(name && oneLine(name)), ...letter.body, closing] }
 }
 
-/**
- * Stable across retries, so that mailboxes can detect duplicates. It contains the key, so that a bounce can be matched to
- * its message.
- */
+/** Stable across retries, so that mailboxes can detect duplicates. It contains the key, so that bounces can be traced. */
 const messageIdOf = (key: string, sender: string) =>
   `<ticketcd.${Buffer.from(key).toString('base64url')}@${sender.split('@')[1]}>`
 

@@ -48,10 +48,7 @@ const statuses: Partial<Record<string, MailCause>> = {
   '7.30': 'no-passwords',
 }
 
-/**
- * Distinguishes problems with this message from problems with the venue's account. Falls back to the response text if the
- * status is vague.
- */
+/** Distinguishes problems with this message from those with the venue's account, by the response text if the status is vague. */
 function causeOfAnswer({ code, command = '', response }: SmtpError, reply: number): MailCause {
   const words = withoutAddresses(String(response))
   const [, status = ''] = /^\d{3}[ -]#?[45]\.(\d+\.\d+)/.exec(words) ?? []

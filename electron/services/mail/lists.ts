@@ -59,10 +59,7 @@ async function listOf(sources: MailListDependencies, messages: readonly StoredMa
   }
 }
 
-/**
- * Messages do not store the customer's address. After a merge, the current address may differ from the one the message
- * was sent to.
- */
+/** Messages do not store the customer's address, which after a merge may differ from the one the message was sent to. */
 async function mayHaveGoneElsewhere(
   { connection }: MailListDependencies,
   { state, address, username }: StoredMail,

@@ -59,10 +59,7 @@ export async function addressOfOrder(
   return (await readerOf(sources, { username, address, shop: seller })).address
 }
 
-/**
- * The remainder of a message after its retention period. An order's typed address is kept while the customer may still
- * need updates.
- */
+/** What is left of a message after its retention period. An order's typed address stays while updates may be needed. */
 export async function afterItsTime(
   { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
   message: StoredMail,

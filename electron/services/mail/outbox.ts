@@ -72,10 +72,7 @@ export interface NewMail<Data> {
   terminalId?: string | undefined
 }
 
-/**
- * Defines a kind of message. A service adds `queue(…)` to the transaction that records the cause, and registers a
- * `writer(…)` with the mail service.
- */
+/** A service adds `queue(…)` to the transaction that records the cause, and registers a `writer(…)` with the mail service. */
 export function mailKind<S extends z.ZodType>(kind: string, shape: S) {
   return {
     /**

@@ -60,10 +60,7 @@ export async function readOutlook(sources: OutlookSources, abouts: readonly stri
   })
 }
 
-/**
- * Simulates sending the queue. If the server has reached its limit, the number it has accepted is assumed to be its daily
- * limit.
- */
+/** Simulates sending the queue. If the server has reached its limit, the number it accepted is taken as its daily limit. */
 function forecast(standing: Awaited<ReturnType<typeof readStanding>>, nowMs: number): Map<string, number> {
   const { server, stop, waiting } = standing
   const expected = new Map<string, number>()

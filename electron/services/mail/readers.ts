@@ -14,10 +14,7 @@ export interface Addressee extends MailRecipient {
   name: string | undefined
 }
 
-/**
- * The unconfirmed address of a customer who was registered by this seller (a shop). The shop's own orders need no
- * confirmation code.
- */
+/** The unconfirmed address of a customer registered by this shop. The shop's own orders need no confirmation code. */
 export const addressFromShop = (person: User | undefined, seller: string | undefined): string | undefined =>
   person?.unconfirmed?.by === seller ? person?.unconfirmed?.email : undefined
 

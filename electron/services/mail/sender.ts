@@ -23,10 +23,7 @@ const longestSleepMs = 6 * 3_600_000
 
 type MailSenderOptions = Omit<Courier, 'signal' | 'smtp'> & { queue: MailQueue; password: Password }
 
-/**
- * Processes due messages in the outbox, one at a time. Wakes when a message or a setting changes, and when the next
- * message is due.
- */
+/** Processes due messages one at a time. Wakes when a message or a setting changes, and when the next message is due. */
 export function keepSending(options: MailSenderOptions, onSent: () => void) {
   const { connection, replica, clock, terminalId, writers, queue, password } = options
   const stopped = new AbortController()
@@ -59,10 +56,7 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     void (await replaceMail(connection, found, await afterItsTime(options, found.value)))
   const doubt = becomes(message => ended(message, 'uncertain', clock.now(), { cause: 'cut-off' }))
 
-  /**
-   * The earliest time at which this till may try to send a message. @param roomMs when the daily limit next allows a
-   * notification
-   */
+  /** The earliest time at which this till may try to send. @param roomMs when the daily limit next allows a notification */
   function turnAtMs(found: VersionedMail, setup: MailSetup, roomMs: number): number {
     const { kind, tries, queuedAt, dueAt = queuedAt, terminalId: first = terminalId } = found.value
     // Leave message kinds from a later release to the tills running that release.

@@ -87,10 +87,7 @@ export async function changeMail(
   throw new Refusal('EDITED_MEANWHILE', { what: key })
 }
 
-/**
- * Returns the message in a final state, which no till changes automatically. Its due time becomes the end of its
- * retention period.
- */
+/** The message in a final state, which no till changes automatically. It is next due at the end of its retention period. */
 export const ended = (
   message: StoredMail,
   state: Exclude<MailState, 'waiting' | 'sending'>,

@@ -10,10 +10,7 @@ import type { TerminalParts } from '../../terminal/uses'
 import { fitTogether, type MoveLimits, type OrderMove, orderMoves } from './order-steps'
 import { type Claimed, ownerOf, type PerformanceToMove, readOwners, readPerformance } from './reading'
 
-/**
- * Completes moves that had too many orders for one transaction, whether started by this terminal or by one that is no
- * longer running.
- */
+/** Completes moves with too many orders for one transaction, whether this terminal or a stopped one started them. */
 export interface Finishing extends BackgroundJob {
   /** Moves the remaining parties and closes the event's move. Anything that cannot be done now is left to a later `look`. */
   finish(eventId: string): Promise<void>

@@ -12,10 +12,7 @@ import { type OrderRecord, putOrder } from '../orders'
 import type { Arrangement } from './reading'
 import { wordsAt } from './survey'
 
-/**
- * The part of a transaction that moves one order's tickets. It is conditional on the order being unchanged, so it never
- * undoes a refund.
- */
+/** The transaction part that moves one order's tickets. It requires the order to be unchanged, so it never undoes a refund. */
 export interface OrderMove {
   compare: Compare
   entry: AuditLogEntry

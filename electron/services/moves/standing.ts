@@ -20,10 +20,7 @@ export interface StandingChange {
   obstacles: MoveObstacle[]
 }
 
-/**
- * A standing area is updated only where the two plans differ, so an area that a manager added, resized or renamed for
- * this performance is preserved.
- */
+/** A standing area changes only where the plans differ, so an area that a manager added, resized or renamed is preserved. */
 export function standingChange(
   by: Actor,
   performance: PerformanceToMove,

@@ -94,10 +94,7 @@ export type Tell = (
   compare?: readonly Compare[],
 ) => Promise<boolean>
 
-/**
- * A customer without a record has no inbox. Their email is stored under their first order, and serves as proof that they
- * were notified.
- */
+/** A customer without a record has no inbox. Their email is stored under their first order as proof of notification. */
 export const createTell =
   ({ connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>, deliver: Deliver): Tell =>
   async (guest, cause, compare = []) => {

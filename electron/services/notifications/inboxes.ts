@@ -27,10 +27,7 @@ export interface Inboxes {
   ): AsyncGenerator<Inbox, void, void>
   /** @param notificationIds default: all. Unknown ids are ignored. */
   markRead(username: string, notificationIds?: readonly string[]): Promise<void>
-  /**
-   * Registers the lookup for computers whose access was revoked. Only this computer has that information, and training
-   * mode has none.
-   */
+  /** Registers the lookup for revoked computers. Only this computer has that information, and training mode has none. */
   askForShutOut(shutOut: NonNullable<RevocationSource['shutOut']>): void
   close(): void
 }

@@ -3,10 +3,7 @@ import type { Uses } from '../../terminal/uses'
 import { isShutOut, type RevocationSource } from './shut-out'
 import type { ProblemNotification } from './troubles'
 
-/**
- * A till that shuts down cleanly removes its presence immediately. If a till drops out, its presence outlives its last
- * heartbeat by more than this.
- */
+/** A clean shutdown removes a till's presence at once. After a dropout, it outlives the last heartbeat by more than this. */
 const silentForMs = 7_000
 
 export type SilentTillsOptions = RevocationSource & Uses<'clock' | 'terminalId'>

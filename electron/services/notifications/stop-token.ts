@@ -6,10 +6,7 @@ import type { Uses } from '../../terminal/uses'
 import type { EmailContent, MailRecipient } from '../mail'
 import { ensureCollectSecret } from '../orders'
 
-/*
- * A token is `<mailing>.<username>.<time>.<signature>`. It unsubscribes that person from that mailing and grants no other
- * access.
- */
+/* A token is `<mailing>.<username>.<time>.<signature>`. It can only unsubscribe that person from that mailing. */
 
 export const stopPath = '/unsubscribe/'
 

@@ -15,10 +15,7 @@ import { languageOf } from './wording'
 
 /** Manages opting in to and out of emails that are not about an order. */
 export interface Stopping extends Service<'notifications', 'setAddress' | 'setSalesMail'> {
-  /**
-   * The mailing that a token unsubscribes from, and the recipient's language. An invalid token gives no `kind` and the
-   * venue's language.
-   */
+  /** A token's mailing and its recipient's language. An invalid token gives no `kind` and the venue's language. */
   aboutToken(token: string): Promise<{ kind: Mailing | undefined; language: Language }>
   /** Unsubscribes from the mailing named in an email's token. An invalid token is ignored. */
   stop(token: string): Promise<void>

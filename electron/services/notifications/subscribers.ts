@@ -42,10 +42,7 @@ function nextFor(
 
 export type Subscribers = ReturnType<typeof followSubscribers>
 
-/**
- * Indexes subscriptions by event, and notifies each subscriber when availability falls to their limit or places become
- * available again.
- */
+/** Notifies an event's subscribers when availability falls to their limit or places become available again. */
 export function followSubscribers({ connection, replica }: Uses<'connection' | 'replica'>, deliver: Deliver) {
   const byEvent = new Map<string, Map<string, EventSubscriber>>()
   const changedKeys = new Set<string>()

@@ -17,10 +17,7 @@ interface Whose {
   eventId: string
 }
 
-/**
- * A person's subscriptions include those of their merged duplicates. If both subscribe to an event, the person's own
- * subscription is shown.
- */
+/** A person's subscriptions include those of merged duplicates. If both subscribe to an event, the person's own is shown. */
 export interface Subscriptions {
   /**
    * Subscribes a person to an event, or changes their limit. Idempotent. A limit that is already passed only applies once

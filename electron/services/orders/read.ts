@@ -57,10 +57,7 @@ export async function outcomeOf(
   return order?.status === 'abandoned' ? 'given-up' : order
 }
 
-/**
- * Decodes the order in a key that was read elsewhere. Also returns undefined if it is unreadable, since the audit reports
- * that.
- */
+/** Decodes an order that was read elsewhere. Also returns undefined if it is unreadable, since the audit reports that. */
 export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefined {
   const decoded = kv && keyspace.order.decode(kv.value)
   return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined

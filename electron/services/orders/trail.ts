@@ -122,10 +122,7 @@ const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"|"isForCollect
 /** How many records are read at a time when most will be skipped. */
 const lookedThroughAtOnce = 1_000
 
-/**
- * The order keys of the reservations, invoices, sales for collection, manual tickets and notes in a terminal's records
- * `from` to `last`.
- */
+/** The order keys of reservations, invoices, sales for collection, manual tickets and notes in records `from` to `last`. */
 export async function ordersKeptBetween(
   connection: Connection,
   terminalId: string,

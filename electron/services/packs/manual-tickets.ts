@@ -79,10 +79,7 @@ export function createManualTickets(parts: OfflinePackDependencies) {
   const { connection, replica, selling } = parts
   const { follow } = readingAgain(parts)
 
-  /**
-   * A manual standing ticket takes any available slot. In a full area it requests the first slot, which results in a
-   * double sale.
-   */
+  /** A manual standing ticket takes any available slot. In a full area it requests the first, which causes a double sale. */
   function slotOf({ eventId, choice }: ManualTicketInput): number {
     const area = performanceOf(parts, eventId).inventory.areas.get(choice.areaId)
     if (choice.slot !== undefined) return choice.slot

@@ -42,10 +42,7 @@ type PrintJournalLine =
 const rememberedJobs = 5_000
 /** How long a finished job is remembered: 90 days. */
 const rememberedMs = 90 * 86_400_000
-/**
- * The journal is guaranteed to remember a document for this long. An older document that is not in the journal is treated
- * as a copy.
- */
+/** The journal remembers a document for at least this long. An older document that is not in it is treated as a copy. */
 export const certainMs = 24 * 3_600_000
 
 /**

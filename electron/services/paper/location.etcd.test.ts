@@ -10,8 +10,8 @@ import { workerCluster } from '../../tools/testing/worker-cluster'
 it('prints the location under the date and time, and the venue’s street only for on-site locations', async () => {
   await using till = await startPrintingTill()
   const { page, printer } = till
-  const { house: seen } = await page.settings.read()
-  if (seen) await page.settings.setHouse({ seen, wanted: { ...seen, address: '1 Mill Quay' } })
+  const { venue: seen } = await page.settings.read()
+  if (seen) await page.settings.setVenue({ seen, wanted: { ...seen, address: '1 Mill Quay' } })
   const printed = async (slot: number) => {
     await sellSeats(page, slot)
     await printer.printed(slot + 1)

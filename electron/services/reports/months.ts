@@ -27,10 +27,7 @@ const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', giftsOwed,
   .map(table => `SELECT currency FROM ${table}`)
   .join(' UNION ')
 
-/**
- * Closes months by storing their journal entries. Sales continue in the meantime, and anything the entries miss becomes a
- * correction.
- */
+/** Closes months by storing their journal entries. Sales continue meanwhile, and anything missed becomes a correction. */
 export const createMonths = (options: MonthCloseDependencies): Service<'reports', 'closeMonth'> => ({
   async closeMonth(by, { month }) {
     const { connection, replica, clock } = options
@@ -42,10 +39,7 @@ export const createMonths = (options: MonthCloseDependencies): Service<'reports'
   },
 })
 
-/**
- * Closes each open month that has entries, oldest first, and then `last`. @returns false if another till closed one
- * concurrently
- */
+/** Closes each open month with entries, oldest first, then `last`. @returns false if another till closed one concurrently */
 async function closeUntil(options: MonthCloseDependencies, by: Actor, last: string): Promise<boolean> {
   const { books, closedUntil, revision } = await readBooks(options, last)
   const months = new Set([...books.flatMap(({ rows }) => rows.map(([day]) => monthOf(String(day)))), last])

@@ -70,10 +70,7 @@ export async function planOf(parts: SeasonDependencies, packageId: string): Prom
   }
 }
 
-/**
- * An owner who has already bought the package gets no reservation. If they bought fewer seats than before, flag them for
- * follow-up.
- */
+/** An owner who already bought the package gets no reservation, but is flagged if they bought fewer seats than before. */
 function boughtFewer(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]): NotRenewed | [] {
   const [had, has] = [renewableOf(owner), now.find(({ key }) => key === owner.key)?.held]
   if (!has || has.length >= had.length || has.some(({ usual }) => usual.season?.isRenewal)) return []

@@ -97,10 +97,7 @@ const openRenewalsOf = (owners: readonly SeasonTicketOwner[]): Order[] =>
     ),
   ].filter(({ status, invoice }) => status === 'reserved' && !invoice)
 
-/**
- * Applies the deadline to open renewals that expire before it or after the first date's `start`. @returns how many were
- * changed
- */
+/** Applies the deadline to open renewals that expire before it or after the first date's `start`. @returns how many changed */
 async function extendOpen(
   { selling }: SeasonDependencies,
   { by, until }: Renewal,

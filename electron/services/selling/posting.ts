@@ -116,10 +116,7 @@ export async function joinShift(
   return { shift, other: { key: kv.key, modRevision: kv.modRevision, ops: [put(kv.key, text)] } }
 }
 
-/**
- * Posts a sale or step: tags its payments and refunds with the shift, and calculates its posting and the till's running
- * total.
- */
+/** Tags a sale's or step's payments and refunds with the shift, and calculates its posting and the till's running total. */
 export function posted(
   { replica: { state }, clock }: PostingOptions,
   sequences: Sequences,

@@ -14,10 +14,7 @@ export function freeToAll({ settings }: Pick<ReplicaState, 'settings'>): string[
   return settingOf({ settings }, 'selling')?.freeToAll ?? [...new Set([carer, child, infant, ...usually])]
 }
 
-/**
- * The defaults follow the accounting language, but the prices of existing events do not, so the defaults are stored when
- * the language changes.
- */
+/** The defaults follow the accounting language but existing prices do not, so the defaults are stored when it changes. */
 export async function keepingFreeToAll({ connection, replica }: Uses<'connection' | 'replica'>) {
   const { state } = replica
   const { selling } = keyspace.config

@@ -96,11 +96,11 @@ export function createSettings(options: SettingsOptions): SettingsService {
       const rules = await connection.get(config.selling.key())
       const selling = sellingOf(rules ? config.selling.read(rules) : {}, inForce())
       return venue
-        ? { house: venueSettingsOf(venueKind.read(venue), choice, replica.state), selling }
+        ? { venue: venueSettingsOf(venueKind.read(venue), choice, replica.state), selling }
         : { selling }
     },
 
-    async setHouse(by, { seen, wanted }) {
+    async setVenue(by, { seen, wanted }) {
       // An older till would print the address without it.
       if (wanted.postalCode && !(await raiseFor(options, by, formatVersions.changes)))
         throw new Refusal('HOUSE_NOT_RAISED', {})

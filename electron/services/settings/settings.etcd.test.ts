@@ -58,15 +58,15 @@ describe('the venue’s settings', () => {
       selling: { holdTtlMs: 600_000, fee: null, tax: null },
     })
     expect((await page.events.choices()).venueId).toBeUndefined()
-    await page.settings.setHouse({ wanted: venue })
-    expect((await page.settings.read()).house).toEqual(venue)
+    await page.settings.setVenue({ wanted: venue })
+    expect((await page.settings.read()).venue).toEqual(venue)
     await expect.poll(() => page.events.choices()).toMatchObject({ venueId: 'house', currency: 'EUR' })
     await expect.poll(() => page.system.welcome()).toMatchObject({ venueName: 'The Mill' })
-    expect(await page.settings.setHouse({ wanted: venue })).toEqual(venue)
+    expect(await page.settings.setVenue({ wanted: venue })).toEqual(venue)
     const other = { wanted: { ...venue, name: 'The Barn' } }
-    expect(await page.settings.setHouse(other).catch(code)).toBe('EDITED_MEANWHILE')
+    expect(await page.settings.setVenue(other).catch(code)).toBe('EDITED_MEANWHILE')
     const nowhere = { seen: venue, wanted: { ...venue, timeZone: 'Europe/Atlantis' } }
-    expect(await page.settings.setHouse(nowhere).catch(code)).toBe('BAD_REQUEST')
+    expect(await page.settings.setVenue(nowhere).catch(code)).toBe('BAD_REQUEST')
   })
 
   it('refuse a postcode while an older till could print the address without it', async () => {
@@ -76,8 +76,8 @@ describe('the venue’s settings', () => {
     const page = app.page()
     await asUpdatedVenue(keys, page, async () => {
       await page.session.setUp({ ...admin, operationId: newId() })
-      expect(await page.settings.setHouse({ wanted: venue }).catch(code)).toBe('HOUSE_NOT_RAISED')
-      await page.settings.setHouse({ wanted: { ...venue, postalCode: '' } })
+      expect(await page.settings.setVenue({ wanted: venue }).catch(code)).toBe('HOUSE_NOT_RAISED')
+      await page.settings.setVenue({ wanted: { ...venue, postalCode: '' } })
     })
   })
 
@@ -97,14 +97,14 @@ describe('the venue’s settings', () => {
     await using app = await start()
     const page = app.page()
     await page.session.setUp({ ...admin, operationId: newId() })
-    await page.settings.setHouse({ wanted: venue })
+    await page.settings.setVenue({ wanted: venue })
     const endAt = (businessDayStartsAt: string) =>
-      page.settings.setHouse({ seen: venue, wanted: { ...venue, businessDayStartsAt } })
+      page.settings.setVenue({ seen: venue, wanted: { ...venue, businessDayStartsAt } })
     expect(await endAt('25:00').catch(code)).toBe('BAD_REQUEST')
     await endAt('06:00')
     await expect.poll(() => page.system.welcome()).toMatchObject({ businessDayStartsAt: '06:00' })
     const { businessDayStartsAt: _unknown, ...seen } = venue
-    const moved = await page.settings.setHouse({ seen, wanted: { ...seen, city: 'Cobh' } })
+    const moved = await page.settings.setVenue({ seen, wanted: { ...seen, city: 'Cobh' } })
     expect(moved).toMatchObject({ city: 'Cobh', businessDayStartsAt: '06:00' })
   })
 

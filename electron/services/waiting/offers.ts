@@ -23,10 +23,7 @@ import {
   type WaitingListDependencies,
 } from './parts'
 
-/**
- * Makes the offers that are due and ends expired ones. Every till does this, and the transactions ensure that only one
- * succeeds.
- */
+/** Makes due offers and ends expired ones. Every till does this, and the transactions ensure that only one succeeds. */
 export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
   const { replica } = parts
   /** The lists known to have no duplicate entries since the last change to a customer. */
@@ -112,10 +109,7 @@ async function offerNext(parts: WaitingListDependencies, eventId: string): Promi
   return revision !== undefined
 }
 
-/**
- * An offer expires on time unless it was accepted. Any other overdue reservation is kept until an entry or a sale needs
- * its places.
- */
+/** An offer expires on time unless accepted. Other overdue reservations are kept until an entry or a sale needs their places. */
 async function releaseOverdue(parts: WaitingListDependencies, eventId: string): Promise<void> {
   const { replica, selling, terminalId } = parts
   const overdue = (await selling.overdue.noShows()).filter(({ lines }) =>

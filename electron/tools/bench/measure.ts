@@ -11,10 +11,7 @@ export interface Estimate {
   high: number
 }
 
-/**
- * Measures `count` pairs after one warm-up pair. The sides take turns to go first, so that neither always has the
- * warmer machine.
- */
+/** Measures `count` pairs after a warm-up pair. The sides take turns to go first, so neither always has the warmer machine. */
 export async function interleavedPairs<T = number>(
   count: number,
   measure: { ours(): Promise<T>; raw(): Promise<T>; onPair?(pair: BenchPair<T>, index: number): void },

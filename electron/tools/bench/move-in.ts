@@ -56,7 +56,7 @@ async function moveIn(cluster: TestCluster, kind: MigrationListKind, rows: numbe
   await using till = await startTerminal(cluster, { namespace })
   const imports = createImports(till)
   const bytes = Buffer.from(fileOf(kind, rows))
-  const { house: venue } = await imports.list({})
+  const { venue } = await imports.list({})
 
   const startedAt = performance.now()
   const table = openTable(bytes)

@@ -14,18 +14,12 @@ const seatsPerRow = 40
 const venueId = 'house'
 const sectionId = 'hall'
 
-/**
- * The chaos test's venue. It has standing places, and seats sold under two ticket types. All tills compete for the front
- * seats.
- */
+/** The chaos test's venue has standing places, and seats sold under two ticket types. All tills compete for the front seats. */
 export const venue = {
   eventId: 'gala',
   hall: { areaId: 'hall', ticketTypes: ['hall', 'club'] },
   floor: { areaId: 'floor', ticketType: 'floor' },
-  /**
-   * The gala moves between these layouts. The pit layout removes the first `pitSeats` seats and assigns a door to the
-   * next two.
-   */
+  /** The gala moves between these layouts. `pit` removes the first `pitSeats` seats and assigns a door to the next two. */
   layouts: ['usual', 'pit'],
   pitSeats: 6,
   /** A second performance, so that a basket can contain tickets for two events. */

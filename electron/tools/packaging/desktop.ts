@@ -18,10 +18,7 @@ export async function runtimeOf(program: string): Promise<Runtime> {
   return { folder, version: (await readFile(join(folder, 'version'), 'utf8')).trim().replace(/^v/, '') }
 }
 
-/**
- * Only the Electron version in package.json may be shipped to a venue. The conda-forge build is older and made for
- * another program.
- */
+/** Only the Electron version in package.json may be shipped. The conda-forge build is older and made for another program. */
 export const isForTests = (runtime: Runtime | undefined): boolean =>
   runtime !== undefined && runtime.version !== shippedElectron
 

@@ -6,10 +6,7 @@ import { inProject } from './application'
 import { packDesktop } from './desktop'
 import { addOfficialEtcd } from './official-etcd'
 
-/**
- * Builds a Windows or macOS installer from a staged application with electron-builder, which downloads Electron for that
- * platform.
- */
+/** Builds a staged application's Windows or macOS installer with electron-builder, which downloads that platform's Electron. */
 export async function makeInstaller(
   application: string,
   file: string,

@@ -18,10 +18,7 @@ export interface ApiTill {
   api: string
 }
 
-/**
- * Sets up the small venue with a till that serves the API, shared by all tests in the calling file. The data is audited
- * at the end.
- */
+/** Sets up the small venue and a till that serves the API, shared by the calling file's tests. The data is audited at the end. */
 export function apiVenue() {
   const started: TestApp[] = []
   const venue = {

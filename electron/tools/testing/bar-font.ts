@@ -2,10 +2,7 @@
 const words = (...values: number[]) => Buffer.from(Int16Array.from(values).buffer).swap16()
 const zeros = (count: number) => Array<number>(count).fill(0)
 
-/**
- * A TrueType font with a single glyph: a bar one em high and `weight` thousandths of an em wide. Source: the OpenType
- * specification.
- */
+/** A TrueType font whose only glyph is a bar one em high and `weight` thousandths wide. Source: the OpenType specification. */
 export function barFont(letter: string, weight: number): Buffer {
   const code = letter.codePointAt(0) ?? 0
   const [high, low] = [code >> 16, code & 0xffff]

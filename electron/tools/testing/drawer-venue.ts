@@ -26,10 +26,7 @@ export interface DrawerTill {
   cashier: TerminalClient
 }
 
-/**
- * The small venue with the rule "no cash without a shift". The tills' clocks always start at noon. The data is audited at
- * the end.
- */
+/** The small venue with the rule "no cash without a shift". The tills' clocks start at noon. The data is audited at the end. */
 export async function startDrawerVenue({ isRaised = true } = {}) {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())

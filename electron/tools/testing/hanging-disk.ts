@@ -24,10 +24,7 @@ export function makeDisk() {
         symlinkSync(join(mounted, name), join(dataDir, 'etcd', name))
       }
     },
-    /**
-     * Freezes the disk during `work`, and always thaws it afterwards, because a node blocked on disk I/O cannot even be
-     * killed.
-     */
+    /** Always thaws the disk after `work`, because a node blocked on disk I/O cannot even be killed. */
     async whileFrozen(work: () => Promise<unknown>) {
       run('fsfreeze', '--freeze', mounted)
       try {

@@ -149,10 +149,7 @@ export function notifyingVenue() {
       }
       return all.sort((a, b) => a.to.localeCompare(b.to))
     },
-    /**
-     * Lists each notification as `username kind`, and the recipient of each email. A key that was written twice appears
-     * twice.
-     */
+    /** Lists each notification as `username kind`, and each email's recipient. A key that was written twice appears twice. */
     async told() {
       const times = <T>(count: number, one: T) => Array.from({ length: count }, () => one)
       const inbox = (await venue.all(keyspace.inbox.prefix())).flatMap(kv => {

@@ -22,10 +22,7 @@ function killEverything() {
   process.kill(process.pid, 'SIGKILL')
 }
 
-/**
- * Maps each step to the next. If a step's response is lost, as when a member removes itself, it is treated as complete
- * when the next step starts.
- */
+/** Maps each step to the next. If a response is lost, as when a member removes itself, the step ends when the next starts. */
 const following: Record<string, string> = {
   addLearner: 'startNode',
   promote: 'counts',

@@ -11,10 +11,7 @@ import { openDates } from './season-venue'
 const dates = ['play', 'gala', 'next-1', 'next-2']
 const dayMs = 86_400_000
 
-/**
- * For each test in the calling file, sets up a venue whose performances are named after their ids. `play` starts in a few
- * hours.
- */
+/** Gives each test in the calling file a venue whose performances are named after their ids. `play` starts in a few hours. */
 export function ticketImportsForEachTest(
   answerOf: Parameters<typeof startImporting>[0],
   take: (venue: Importing) => void,

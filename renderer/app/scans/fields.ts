@@ -3,10 +3,7 @@ import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { focusedField, type ScanTargetField, setValue } from '../../ui/scanner/field'
 import { guess, type Recognised } from './recognise'
 
-/**
- * The kinds of scan accepted for each value of `data-takes-scans`. Any other scan is handled as if the field were not
- * focused.
- */
+/** The scans accepted for each value of `data-takes-scans`. Any other scan is handled as if the field were not focused. */
 const wanted: Record<string, readonly Recognised['is'][] | undefined> = {
   order: ['order'],
   'known-code': ['gift', 'voucher'],

@@ -23,10 +23,7 @@ export function guess(scan: ScannerBurst): Recognised {
   return { is: isSeveral(scan) ? 'several' : shape, code: text }
 }
 
-/**
- * Asks the terminal which reading it recognises. The format is not enough, because a ticket or gift card code still looks
- * valid with Y and Z swapped.
- */
+/** Asks the terminal which reading it recognises, because a ticket or gift card code still looks valid with Y and Z swapped. */
 export async function recognise(scan: ScannerBurst): Promise<Recognised> {
   if (isSeveral(scan)) return guess(scan)
   const readings = readingsIn(scan)

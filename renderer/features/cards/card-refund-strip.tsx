@@ -19,10 +19,7 @@ const text = cardTerminalText.byHandTask
 const bounceMs = 1_500
 let confirmedAt = Number.NEGATIVE_INFINITY
 
-/**
- * Shown on every screen while the cashier has a refund to key into the card terminal, until they confirm it or leave it
- * as due.
- */
+/** Shown on every screen until the cashier confirms keying a refund into the card terminal, or leaves it as due. */
 export function CardRefundStrip() {
   const refund = useCardRefunds(({ refunds }) => refunds.at(-1))
   return refund && <OneRefund key={refund.only} refund={refund} />

@@ -25,10 +25,7 @@ export interface VoucherDraft {
 }
 
 const problem = codesText.problems
-/**
- * The number of four-letter groups in a suggested code. Two are enough, because a voucher costs the venue a few tickets
- * at most.
- */
+/** Two four-letter groups are enough for a suggested code, because a voucher costs the venue a few tickets at most. */
 const groups = 2
 
 export const newVoucher = (): VoucherDraft => ({

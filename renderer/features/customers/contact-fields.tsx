@@ -14,10 +14,7 @@ const languageOptions = [
   ...languages.map(value => ({ value, label: languageNames[value] })),
 ]
 
-/**
- * @param stored existing values, which are accepted as they are even if an import or another release formatted them
- * differently
- */
+/** @param stored existing values, which are accepted even if an import or another release formatted them differently */
 export function contactProblems(draft: Contact, stored?: Contact): FormProblems {
   const sentences = { name: buyerText.nameMissing, email: buyerText.badEmail, phone: buyerText.badPhone }
   const isWrong = (field: keyof typeof sentences) =>

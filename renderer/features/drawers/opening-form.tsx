@@ -35,10 +35,7 @@ interface OpeningProps {
   onDone(): void
 }
 
-/**
- * Puts a tray into this till. A paused tray resumes unchanged; any other starts with its float. The arrow keys select a
- * different tray.
- */
+/** Puts a tray into this till. A paused tray resumes unchanged; any other starts with its float. Arrow keys select the tray. */
 export function OpeningForm(props: OpeningProps) {
   useHelpTopic('counter/cash-drawer#start-a-shift')
   const form = <TrayForm {...props} />

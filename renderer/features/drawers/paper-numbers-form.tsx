@@ -31,10 +31,7 @@ interface DocumentNumbersProps {
   onLeave?(): void
 }
 
-/**
- * After a restore in which a till's data was missing, asks for the last printed numbers before showing a form that would
- * allocate a new one.
- */
+/** After a restore that missed a till's data, asks for the last printed numbers before a form can allocate a new one. */
 export function PaperNumbersFirst({ children, ...props }: DocumentNumbersProps & { children?: ReactNode }) {
   const tills = useDrawers(venue => venue?.asksPaperOf)
   return tills ? <PaperNumbersForm tills={tills} {...props} /> : children

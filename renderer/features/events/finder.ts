@@ -10,10 +10,7 @@ import { productionText as text } from '../../ui/text/later'
 import { layoutPath } from '../halls/paths'
 import { groupedBy } from './production/grouped'
 
-/**
- * Finds the page and report of each matching upcoming production (or past ones, if there are none), and the plans of each
- * matching hall.
- */
+/** Finds the pages and reports of matching upcoming productions (or else past ones), and the plans of matching halls. */
 export async function findInProgramme(typed: string): Promise<SearchResult[]> {
   const { schedule, plans } = await terminal.events.choices()
   const coming = schedule.filter(({ name }) => answersTo(typed, name))

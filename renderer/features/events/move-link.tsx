@@ -36,10 +36,7 @@ export function NewerPlanCallout(props: MoveProps) {
   )
 }
 
-/**
- * Links to the page for moving a performance (unless `NewerPlanCallout` already does) and to the customers reseated by a
- * move.
- */
+/** Links to the move page (unless `NewerPlanCallout` already does) and to the customers reseated by a move. */
 export function MoveLink(props: MoveProps) {
   const { event, choices } = props
   const own = planIn(choices, event.plan)

@@ -20,10 +20,7 @@ export const isSameLayout = (a: EventLayoutId, b: EventLayoutId): boolean =>
 export const planIn = ({ plans }: EventChoices, id: PlanVersionId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.version === id.version)
 
-/**
- * The licence of the event's hall. An event without a plan is matched to a hall by its location name, and uses none of
- * that hall's seats.
- */
+/** An event without a plan is matched to a hall by its location name, and uses none of that hall's seats. */
 export function licenceFor(choices: EventChoices, { plan, details }: EventDraft): PlanChoice['licence'] {
   if (plan) return planIn(choices, plan)?.licence
   const { licence } = choices.plans.find(({ hallName }) => isSameName(hallName, details.location)) ?? {}
@@ -78,10 +75,7 @@ export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices:
   return isSameHall ? complete : withPricesOf(draft, complete)
 }
 
-/**
- * After a change of hall, a ticket gets the prices last typed for a ticket of the same name, falling back to those in the
- * same row.
- */
+/** After a change of hall, a ticket gets the prices last typed for a ticket of the same name, or else those in the same row. */
 function withPricesOf(before: EventDraft, draft: EventDraft): EventDraft {
   const priced = before.tickets.filter(({ prices }) => Object.values(prices).some(Boolean))
   const formerTickets = [...priced, ...(before.formerTickets ?? [])]

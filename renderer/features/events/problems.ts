@@ -13,10 +13,7 @@ import { fieldKinds } from './field-kinds'
 /** The event form's validation errors, by field name. */
 export type EventProblems = Partial<Record<string, string>>
 
-/**
- * Constraints from the saved event: an existing start in the past is allowed, and an area cannot have fewer places than
- * are claimed.
- */
+/** A saved event may keep a start in the past, and none of its areas can have fewer places than are claimed. */
 export interface SavedEventStatus {
   start?: string
   claimed: ReadonlyMap<string, number>

@@ -38,10 +38,7 @@ export async function makeEvent(
   return eventId
 }
 
-/**
- * The steps that turn the event `seen` into `wanted`, in a valid order: an area is added before the ticket types that
- * sell it, and removed after them.
- */
+/** The steps from `seen` to `wanted`. An area is added before the ticket types that sell it, and removed after them. */
 export function stepsBetween(
   eventId: string,
   seen: EventDraft,

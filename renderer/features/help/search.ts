@@ -45,10 +45,7 @@ const index = new MiniSearch({
 })
 index.addAll(parts.map((part, id) => ({ ...part, id })))
 
-/**
- * The sections that mention a shortcut such as `Alt S`, or otherwise those that match every word by stem or prefix. Best
- * matches come first.
- */
+/** The sections that mention a shortcut such as `Alt S`, or else match every word by stem or prefix. The best come first. */
 export function partsWith(words: string): ManualSection[] {
   const key = `\`${words
     .trim()

@@ -22,10 +22,7 @@ export const placeOfSeat = (plan: SeatPlan, index: number): AreaPlace => ({
   slot: plan.slot[index] ?? 0,
 })
 
-/**
- * A selection contains available places or held places, never both. Adds the available places in `more` or, if there are
- * none, the held ones.
- */
+/** Adds the available places in `more` or, if there are none, the held ones. A selection never contains both kinds. */
 export function withPlaces(
   inventory: PlannedInventory,
   selected: readonly AreaPlace[],

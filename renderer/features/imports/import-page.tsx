@@ -56,7 +56,7 @@ export function ImportPage() {
           key={brought.n}
           file={brought.file}
           table={brought.table}
-          venue={answer.house}
+          venue={answer.venue}
           onSheet={sheet => void bring(brought.file, sheet)}
           onLeave={leave}
         />
@@ -89,7 +89,7 @@ export function ImportPage() {
               {text.choose}
             </Button>
             {isDemo && answer && (
-              <Button kind="quiet" onClick={() => void bring(exampleFile(answer.house))}>
+              <Button kind="quiet" onClick={() => void bring(exampleFile(answer.venue))}>
                 {text.example}
               </Button>
             )}
@@ -98,8 +98,8 @@ export function ImportPage() {
             <>
               <ConfirmPrompt answers={text.earlier.answers} />
               <EarlierCard imports={answer.imports} shops={answer.shops ?? []} onChanged={() => leave()} />
-              <AgenciesCard venue={answer.house} version={JSON.stringify(answer.imports)} />
-              <ExportCard venue={answer.house} />
+              <AgenciesCard venue={answer.venue} version={JSON.stringify(answer.imports)} />
+              <ExportCard venue={answer.venue} />
             </>
           )}
         </div>

@@ -32,10 +32,7 @@ function earlier(): z.infer<typeof remembered> {
   }
 }
 
-/**
- * The manager's choices for a file. This computer remembers the column mapping and answers for the next file with the
- * same headings.
- */
+/** This computer remembers the manager's column mapping and answers for the next file with the same headings. */
 export function useChoices(table: ImportTable, { performances }: VenueTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))

@@ -1,9 +1,6 @@
 type SeatAssignment = { seats: readonly { areaId: string; slot: number }[] }
 
-/**
- * The number of customers who get a different seat under the selected proposals. A party that shifts along its row keeps
- * some of its seats.
- */
+/** How many customers change seats under the selected proposals. A party that shifts along its row keeps some of its seats. */
 export const movingIn = (
   parties: readonly (SeatAssignment & { proposals: readonly SeatAssignment[]; chosen: number })[],
 ): number =>

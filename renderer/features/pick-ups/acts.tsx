@@ -29,10 +29,7 @@ export const nameOf = ({ name, number }: Collection): string => (name ? surnameF
 export const goodsOf = ({ goods = [] }: Collection): string =>
   goods.map(item => `${item.count} × ${goodsName(item)}`).join(', ')
 
-/**
- * The ids of hand-outs that got no response, by order. A retry reuses the id, so that it does not report the tickets as
- * already collected.
- */
+/** The ids of unanswered hand-outs, by order. A retry reuses the id, so that it does not report the tickets as collected. */
 const unanswered = new Map<string, string>()
 
 /** @param others the number of other orders awaiting collection under the same name */

@@ -12,16 +12,10 @@ import { useAction } from '../../ui/use-action'
 
 const text = laterText.pickUpsText
 
-/**
- * The contents of each event's last PDF. Stored globally, because the cashier may serve a customer on another screen
- * while it prints.
- */
+/** The contents of each event's last PDF. Stored globally, because the cashier may use another screen while it prints. */
 const useOpened = create<Record<string, EnvelopesInPdf>>(() => ({}))
 
-/**
- * The PDF button, and the prompt asking whether the PDF was printed. Both can take a long time, so they do not block key
- * presses.
- */
+/** The PDF button, and the prompt asking whether it was printed. Both can be slow, so they do not block key presses. */
 export function useEnvelopesPdf(eventId: string) {
   const envelopes = useOpened(all => all[eventId]) ?? []
   const forget = () => useOpened.setState({ [eventId]: [] })

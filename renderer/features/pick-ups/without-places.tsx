@@ -11,10 +11,7 @@ import { type CollectionAction, markHere } from './acts'
 
 const text = laterText.waitingText
 
-/**
- * Waiting-list customers who match the search but have nothing to collect, because they are still waiting or their offer
- * has expired.
- */
+/** Matching waiting-list customers who have nothing to collect, because they are still waiting or their offer has expired. */
 export function WithoutPlaces({
   eventId,
   typed,

@@ -13,10 +13,7 @@ const all = topics.flatMap(topic =>
   }),
 )
 
-/**
- * The views whose name, page or question contains the typed words, with name matches first. A topic's full name matches
- * its first view.
- */
+/** The views whose name, page or question matches, with name matches first. A topic's full name matches its first view. */
 export function findReports(typed: string): SearchResult[] {
   if (typed.trim() === '') return []
   const whole = all.find(({ topic }) => topic && folded(topic) === folded(typed.trim()))

@@ -67,10 +67,7 @@ export function CounterScreen() {
   )
 }
 
-/**
- * Keeps a clicked button from taking the focus: the next Enter would press it again instead of selling. Tab focuses
- * controls as usual.
- */
+/** Keeps a clicked button from taking the focus, or the next Enter would press it instead of selling. Tab works as usual. */
 function leaveFocus(event: MouseEvent) {
   if (!(event.target instanceof Element) || !event.target.closest('button, [role="listbox"]')) return
   event.preventDefault()

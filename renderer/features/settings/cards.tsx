@@ -12,16 +12,14 @@ export { LanguagesCard } from './languages-card'
 /** The venue card, using the settings that its page has loaded. */
 export function VenueSection() {
   const read = use(ReadSettings)
-  return (
-    read?.settings && <VenueCard now={read.settings.house} onSaved={venue => read.keep({ house: venue })} />
-  )
+  return read?.settings && <VenueCard now={read.settings.venue} onSaved={venue => read.keep({ venue })} />
 }
 
 const ofSelling = (Card: ComponentType<SellingCardProps>) =>
   function OfSelling() {
     const read = use(ReadSettings)
     if (!read?.settings) return null
-    const { house: venue, selling } = read.settings
+    const { venue, selling } = read.settings
     return (
       <Card
         now={selling}

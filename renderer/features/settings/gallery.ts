@@ -23,7 +23,7 @@ export const states: Record<string, GalleryState> = {
   'settings/mail': { path: '/manage/settings/mail', shows: ({ mailText }) => mailText.server.hostHint },
   'setup/empty': {
     path: '/manage/setup',
-    change: ({ answers }) => Object.assign(answers['settings.read'], { house: undefined }),
+    change: ({ answers }) => Object.assign(answers['settings.read'], { venue: undefined }),
     shows: ({ settingsText }) => settingsText.house.postalCode,
   },
   'settings/failing': {

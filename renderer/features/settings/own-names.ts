@@ -4,10 +4,7 @@ import { type OwnName, ownName } from '#shared/base/venue-languages'
 export const linesOf = (names: readonly OwnName[], language: string): string =>
   names.flatMap(name => (name.language === language ? `${name.name} = ${name.text}` : [])).join('\n')
 
-/**
- * Parses lines in that form, or two columns pasted from a spreadsheet. `wrongLine` is the 1-based number of the first
- * invalid line.
- */
+/** Parses lines in that form, or two columns pasted from a spreadsheet. `wrongLine` is the first invalid line, counted from 1. */
 export function readLines(typed: string, language: string): { names: OwnName[]; wrongLine?: number } {
   const names: OwnName[] = []
   for (const [at, line] of typed.split('\n').entries()) {

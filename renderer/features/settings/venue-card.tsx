@@ -52,7 +52,7 @@ export function VenueCard({
   const { draft, seen, isDirty, set, forget } = useDraft('house', now ?? noVenue)
   const exists = now !== undefined
   const save = useAction(async (before: VenueSettings, wanted: VenueSettings) => {
-    onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))
+    onSaved(await terminal.settings.setVenue({ wanted, ...(exists && { seen: before }) }))
     forget()
   })
   const takesPostcode = useTerminal(({ welcome }) => welcome?.isSwitchedOn !== false)

@@ -2,10 +2,7 @@ import { basketText } from '../../ui/text'
 import type { Notice } from '../rules/notices'
 import type { TillStore } from '../till-store'
 
-/**
- * Removes the goods once the basket has tickets in another currency, since the bill would show their prices in the wrong
- * currency.
- */
+/** Removes the goods once the basket has tickets in another currency, since the bill would show them in the wrong one. */
 export function dropForeignGoods(
   till: TillStore,
   heldCurrency: string | undefined,

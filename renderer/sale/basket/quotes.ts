@@ -24,10 +24,7 @@ export interface QuotingOptions {
   onUnusable(failure: unknown): void
 }
 
-/**
- * Keeps the quote of a basket with vouchers up to date. A quote does not redeem a voucher and is not binding: the sale
- * checks the vouchers again.
- */
+/** Keeps a basket's quote up to date. A quote redeems no vouchers and is not binding, since the sale checks them again. */
 export function createQuoting({ till, quotes, selling, basket, onUnusable }: QuotingOptions) {
   let asked = 0
 

@@ -11,10 +11,7 @@ import { recalled, type TillMemory } from '../till-store'
 /** Epoch milliseconds. */
 const epochMs = z.number()
 
-/**
- * How an exchange's difference is settled: the payments, or the refund method. Refunds default to the original payment
- * method.
- */
+/** The payments or the refund method for an exchange's difference. Refunds default to the original payment method. */
 const settlement = z.object({ payments: z.array(tender), to: refundMethod.optional() })
 export type ExchangeSettlement = z.infer<typeof settlement>
 

@@ -99,10 +99,7 @@ export function createExchanging(options: ExchangingOptions) {
 
   let isAsking = false
 
-  /**
-   * Runs an order step other than the exchange itself, one at a time. Shows a notice if it fails, unless the cause is a
-   * missing shift.
-   */
+  /** Runs order steps other than the exchange, one at a time. A failure shows a notice, unless the cause is a missing shift. */
   async function carryOutBeside(send: (step: StepId) => Promise<Order>): Promise<StepEnd | undefined> {
     const exchange = current()
     if (!exchange || isAsking) return undefined

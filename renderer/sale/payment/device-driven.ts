@@ -11,10 +11,7 @@ const retryMs = 1_000
 const isAway = (failure: unknown) =>
   failure instanceof Disconnected || isRefusal(failure, 'STARTING') || isRefusal(failure, 'NOT_SIGNED_IN')
 
-/**
- * The integrated card terminal, controlled by the till's core. A lost call is never resent; the page queries its outcome
- * instead.
- */
+/** The till's core controls this card terminal. A lost call is never resent; the page queries its outcome instead. */
 export function createDrivenDevice(
   cardTerminal: Pick<TerminalClient['cardTerminal'], 'charge' | 'outcome'>,
   wait: (ms: number) => Promise<void>,

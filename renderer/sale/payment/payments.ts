@@ -47,10 +47,7 @@ export interface PaymentsOptions {
   askApproval: (asked: ApprovalRequest) => void
   /** The ticket types on the screen, at their current prices. */
   ticketTypes: () => readonly TicketType[]
-  /**
-   * Called when the order is waiting for the device. `found` means a check found it already pending, so the device's
-   * result is unknown.
-   */
+  /** Called when the order awaits the device. `found` means that it was already pending, so the device's result is unknown. */
   onAtDevice: (payment: DevicePayment, found: boolean) => void
   /** Epoch milliseconds. */
   now: () => number

@@ -20,10 +20,7 @@ import type { DevicePayment, DeviceResolution } from './device-payment'
 export const way = z.enum(['cash', 'card', 'split', 'gift', 'reserve', 'invoice'])
 export type CheckoutMethod = z.infer<typeof way>
 
-/**
- * One attempt to pay for an order, with all data needed to report its outcome, even after a reload. It has no
- * `basketId` if nothing was held.
- */
+/** A payment attempt, with the data to report its outcome even after a reload. It has no `basketId` if nothing was held. */
 export const attempt = z.object({
   orderId: id,
   basketId: id.optional(),
@@ -160,10 +157,7 @@ export const lastSale = z.object({
 })
 export type LastSale = z.infer<typeof lastSale>
 
-/**
- * Invoices, deposits and collections must be reversed on the order's page, because an undo would revert more than the
- * last step.
- */
+/** Invoices, deposits and collections are reversed on the order's page, because an undo would revert more than the last step. */
 export const canBeUndone = ({ as, depositMinor, isPickUp }: LastSale): boolean =>
   as !== 'invoice' && !depositMinor && !isPickUp
 

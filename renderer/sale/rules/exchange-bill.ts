@@ -3,10 +3,7 @@ import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
 import { type Bill, ticketsIn } from './bill'
 
-/**
- * The bill for exchanging the tickets `given` of `order`, using the order's own discounts and fees. The total is
- * zero until new tickets are chosen.
- */
+/** The bill for an exchange, using the order's own discounts and fees. The total is zero until new tickets are chosen. */
 export function exchangeBill(bill: Bill, order: Order, given: readonly TicketLine[]): Bill {
   const taken = withSharesOf(
     given,

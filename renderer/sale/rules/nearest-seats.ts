@@ -11,10 +11,7 @@ export interface NearSeat extends PlaceId {
   label: string
 }
 
-/**
- * The weight of distance across rows, relative to distance along a row. People would rather sit beside each other than
- * behind.
- */
+/** The weight of distance across rows, relative to distance along a row. People prefer to sit side by side. */
 const rowWeight = 1.5
 
 /**

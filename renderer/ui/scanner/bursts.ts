@@ -25,10 +25,7 @@ export interface ScannerBurst {
   withStalls?: Stroke[]
 }
 
-/**
- * The characters that a stalled scanner typed before its last burst. Only capitals distinguish them from a word or amount
- * typed by a person.
- */
+/** What a stalled scanner typed before its last burst. Only capitals distinguish it from a word or amount typed by a person. */
 export function stalledStart({ codes, withStalls = [] }: ScannerBurst): string {
   const start = withStalls
     .slice(0, -(codes.at(-1)?.length ?? 0))

@@ -3,10 +3,7 @@ import type { Sentence } from '.'
 import { cardTerminalText as text } from './later'
 import { withLocalNetwork } from './till-system'
 
-/**
- * Explains why a card terminal transaction did not go through. Appends the device's error code if the message is not
- * specific.
- */
+/** Explains why a card terminal transaction failed. Appends the device's error code if the message is not specific. */
 export function cardProblemSentence({ why, code }: NotDone): Sentence {
   const { what, next } = text.problems[why]
   if (why === 'unreachable') return { what, next: withLocalNetwork(next) }

@@ -31,10 +31,7 @@ export const catalogueOf = async (wanted: Language): Promise<Catalogue> =>
 export const inPageLanguage = <Group extends keyof Catalogue>(words: Pick<Catalogue, Group>) =>
   forced() === 'long' ? pretended(words) : completed(words, translation)
 
-/**
- * Translates a message from the core into this page's language. Messages from etcd and the operating system are left
- * unchanged.
- */
+/** Translates a message from the core. Messages from etcd and the operating system are left unchanged. */
 export const worded = (message: Message): string => wordedIn(translation as Catalogue | undefined, message)
 
 /** `?language=de` in the URL overrides any setting, and `?language=long` selects the pseudo-language. */

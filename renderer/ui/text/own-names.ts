@@ -8,10 +8,7 @@ export function setOwnNames(names: readonly OwnName[]): void {
   ownWord = namesIn(language, names)
 }
 
-/**
- * Translates a stored name or seat label into this page's language. For example, `Stalls` becomes `Parkett` if the venue
- * has defined that translation.
- */
+/** Translates a stored name or seat label into this page's language, if the venue has defined a translation. */
 export function named(stored: string): string {
   const { placeText } = catalogue
   const seat = seatOf(stored)

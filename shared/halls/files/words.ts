@@ -36,10 +36,7 @@ const kindHints: [PlanSeat['kind'], RegExp][] = [
   ['restricted-view', /\b(r ?v|restricted|obstructed|horplatz)\b/],
 ]
 
-/**
- * The kind of seat indicated by a name, or suggested by an abbreviation such as `W/C`. Confirm with the user before
- * applying it.
- */
+/** The kind of seat suggested by a name or an abbreviation such as `W/C`. Confirm with the user before applying it. */
 export function kindHintedBy(name: string): PlanSeat['kind'] | undefined {
   if (name.includes('♿')) return 'wheelchair'
   const words = folded(name)

@@ -52,10 +52,7 @@ interface SheetBlocks {
   rows: SheetLine[]
 }
 
-/**
- * To save paper, a sheet may have two or three lists with the same headings side by side. This stacks them vertically,
- * each under its own titles.
- */
+/** A sheet may have two or three lists with the same headings side by side. This stacks them, each under its own titles. */
 export function oneBelowTheOther({ headings, titles, rows }: SheetBlocks): SheetBlocks {
   const starts = headings.flatMap((heading, n) => (heading && heading === headings.find(Boolean) ? n : []))
   const cellsOf = (cells: readonly string[], n: number) => cells.slice(starts[n], starts[n + 1])

@@ -62,10 +62,7 @@ const ofBuyer = ({ source }: RegExp) =>
     `^(purchaser(billing)?|buyer|billing|invoiceaddress|attendee|customer|kaufer)?${source.slice(1)}`,
   )
 
-/**
- * The fields that a column can hold, with their recognised headings. Headings are compared in lower case, without
- * accents, spaces or punctuation.
- */
+/** The recognised headings for each field. They are compared in lower case, without accents, spaces or punctuation. */
 export const headingsOf = {
   customers: ofCustomers,
   events: {

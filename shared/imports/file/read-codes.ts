@@ -37,10 +37,7 @@ interface CodeStatus {
   isLeftOut?: true
 }
 
-/**
- * Whether a code is withdrawn or expired. An expired code is only imported so that it can be used, so its expiry date is
- * removed.
- */
+/** Whether a code is withdrawn or expired. An expired code is only imported to be used, so its expiry date is removed. */
 function statusOf(
   row: CodeRow,
   code: string,

@@ -53,10 +53,7 @@ export class Row<K extends ImportKind> {
   /** Whether any column for the field contains a mark, such as a yes or a date. */
   isMarked = (field: ImportField<K>): boolean => this.all(field).some(isMark)
 
-  /**
-   * Whether the row is marked as cancelled. Values such as `1 of 4` or `reinstated` are returned in `unclear`, with their
-   * headings.
-   */
+  /** Whether the row is marked as cancelled. Values such as `1 of 4` or `reinstated` go in `unclear`, with their headings. */
   cancellation(): { isCertain: boolean; unclear: string[] } {
     const marks = this.as<'tickets'>()
       .headed('isCancelled')

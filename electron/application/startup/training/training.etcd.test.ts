@@ -85,7 +85,7 @@ it('does not start training while nothing is on sale', async () => {
 
 it('ticks off ten sales, marks their printed documents, and leaves the real venue unchanged', async () => {
   const blank = { city: '', address: '', taxNumber: '', bankAccount: '', paperNote: '', accent: '' }
-  await real.settings.setHouse({ wanted: { ...blank, name: 'Globe', currency: 'EUR', timeZone: 'UTC' } })
+  await real.settings.setVenue({ wanted: { ...blank, name: 'Globe', currency: 'EUR', timeZone: 'UTC' } })
   const plan = await publishPlanAt(
     real,
     gridPlan({ rows: 3, seats: 8, change: seat => (seat.seatId === 's1-3-8' ? { kind: 'wheelchair' } : {}) }),

@@ -50,10 +50,7 @@ export function openApiSite(services: Services, log: Log): Site {
   }
 }
 
-/**
- * The URL at which the client reached the API. It is embedded in a script, so a host name with unexpected characters is
- * ignored.
- */
+/** The URL that the client used. It is embedded in a script, so a host name with unexpected characters is ignored. */
 function addressOf({ headers: { host = '' }, socket }: IncomingMessage): string {
   const name = /^[\w.:[\]-]+$/.test(host) ? host : `${socket.localAddress}:${socket.localPort}`
   return `${socket instanceof TLSSocket ? 'https' : 'http'}://${name}${apiPrefix}`

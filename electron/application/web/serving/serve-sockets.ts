@@ -6,10 +6,7 @@ import type { PagePort } from '../../router/serve'
 import { overWebSocket } from '../../router/serve-web-socket'
 import type { WebAccessGuard } from './access'
 
-/**
- * Accepts WebSocket upgrades on `/rpc` and serves the connecting pages. Rejects all other upgrades before a WebSocket is
- * created.
- */
+/** Serves the pages that connect to `/rpc`. All other upgrades are rejected before a WebSocket is created. */
 export function serveSockets(
   sockets: WebSocketServer,
   access: WebAccessGuard,

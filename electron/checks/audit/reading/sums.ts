@@ -82,10 +82,7 @@ export function* moneyPosted(posting: PostingFigures): NamedAmounts {
   yield ['turnover', turnoverOf(posting)]
 }
 
-/**
- * The same amounts according to the order. A charge awaiting refund is still held by the venue, but has not paid for
- * anything.
- */
+/** The same amounts according to the order. The venue still holds a charge awaiting refund, but it pays for nothing. */
 export function* moneyOf({ status, payments: every, refunds: all }: Order): NamedAmounts {
   const payments = every.filter(payment => !isElsewhere(payment))
   // A refund that the customer donated stays in the drawer and in the turnover.

@@ -13,10 +13,7 @@ export const accessOptions = {
   namespace: { type: 'string' },
 } as const
 
-/**
- * The `--help` text for these flags. There is no password flag, because every user of the computer can see command-line
- * arguments.
- */
+/** There is no password flag, because every user of the computer can see command-line arguments. */
 export const accessHelp = `  --endpoints URLS   the cluster's client URLs, separated by commas (default: an embedded cluster)
   --cacert FILE      the CA certificate for its nodes (default: the CAs that this computer trusts)
   --cert FILE        this till's client certificate; give its private key with --key FILE

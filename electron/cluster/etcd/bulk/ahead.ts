@@ -1,7 +1,4 @@
-/**
- * Prefetches up to `count` items, one at a time, while the process is idle. This lets the next batch be built while
- * waiting for a response.
- */
+/** Prefetches up to `count` items, one by one, when idle, so that the next batch is built while waiting for a response. */
 export function drawnAhead<T>(items: Iterator<T>, count: number): Pick<Iterator<T>, 'next'> {
   const ready: (() => IteratorResult<T>)[] = []
   let drawing = false

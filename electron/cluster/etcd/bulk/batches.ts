@@ -7,10 +7,7 @@ export interface BulkEntry {
 /** etcd accepts 1.5 MiB per request, and each key also appears in a compare. */
 const maxBatchBytes = 1_000_000
 
-/**
- * Splits a stream into batches that fit in one transaction: at most `maxKeys` entries and about a megabyte. The same
- * stream is always split at the same points.
- */
+/** Splits a stream deterministically into transaction-sized batches of at most `maxKeys` entries and about a megabyte. */
 export function* batchesOf(entries: Iterable<BulkEntry>, maxKeys: number): Generator<BulkEntry[]> {
   let batch: BulkEntry[] = []
   let bytes = 0

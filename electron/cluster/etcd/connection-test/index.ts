@@ -24,10 +24,7 @@ export async function testConnection(access: ClusterAccess & { namespace: string
   )
 }
 
-/**
- * Nodes that are down are ignored as long as one is up. Nodes from two different clusters are rejected, because every
- * seat could be sold twice.
- */
+/** Nodes that are down are ignored if one is up. Nodes from two clusters are rejected, because seats could be sold twice. */
 export function isAdmitted(tests: readonly NodeTest[]): boolean {
   const isHarmful = ({ problem }: NodeTest) =>
     problem?.code === 'other-cluster' || problem?.code === 'too-old-for-users'

@@ -41,10 +41,7 @@ const signInAgain: Interceptor = (options, nextCall) => {
 
 const ofEachCall = [requireLeader, signInAgain]
 
-/**
- * Interceptors that decode a call's response with `read` instead of etcd3's decoder. grpc-js creates a new method
- * definition for each call.
- */
+/** Decodes a call's response with `read` instead of etcd3's decoder. grpc-js creates a new method definition for each call. */
 export const decodedBy = (read: (bytes: Buffer) => unknown): Interceptor[] => [
   ...ofEachCall,
   (options, nextCall) => {

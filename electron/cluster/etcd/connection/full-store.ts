@@ -21,10 +21,7 @@ export function fullStoreGate(care: Pick<ClusterCare, 'alarms'>) {
   }
 
   return {
-    /**
-     * Returns undefined if the transaction can be sent immediately. Otherwise returns a promise that resolves if it can
-     * be sent and rejects if not.
-     */
+    /** Returns undefined if the transaction can be sent now, or else a promise that rejects if it cannot be sent. */
     before: (txn: Txn) => (saidFull && stores(txn) ? refuseIfFull(saidFull) : undefined),
     failed(error: unknown): void {
       if (isFull(error)) saidFull = error

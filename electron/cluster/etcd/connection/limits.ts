@@ -35,10 +35,7 @@ export const limits = {
   keepaliveTimeoutMs: 2_000,
   /** grpc-js waits up to 2 minutes by default before it tries a restarted member again. */
   reconnectBackoffMs: { initial: 200, max: 1_000 },
-  /**
-   * A connection is dropped after being idle for this long, because a firewall may have timed it out and etcd does not
-   * allow pings between calls.
-   */
+  /** Idle connections are dropped after this long, as a firewall may time them out and etcd forbids pings between calls. */
   idleConnectionMs: 60_000,
   /** With the default of 4 MiB, a watch that is catching up on a large import fails permanently. */
   maxReceiveBytes: 64 * 1024 * 1024,
@@ -51,10 +48,7 @@ export const limits = {
 
   /** A watch that is not acknowledged within this time is reopened on another member. */
   watchCreatedMs: 3_000,
-  /**
-   * If a watch receives nothing for 3 s, its member is probed. This is rare, because a till's heartbeat is more frequent
-   * than that.
-   */
+  /** If a watch is silent for 3 s, its member is probed. This is rare, because a till's heartbeat is more frequent. */
   quietWatch: { lookEveryMs: 500, probeAfterLooks: 6 },
   pageSize: 5_000,
 } as const

@@ -29,10 +29,7 @@ export interface GatewayOptions {
 /** Longer than the long-poll timeout. */
 const webIdleMs = 2 * keptBackMs
 
-/**
- * Connects the local network to nodes that listen on loopback only. It terminates TLS, checks the client's certificate,
- * and forwards the traffic unchanged.
- */
+/** Terminates TLS from the local network, checks the client's certificate, and forwards traffic to loopback-only nodes. */
 export interface Gateway {
   /** The ports that currently forward to a node. */
   readonly ports: readonly number[]

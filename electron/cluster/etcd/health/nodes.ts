@@ -14,10 +14,7 @@ type HealthConnection = Pick<Connection, 'members' | 'care' | 'endpoints'>
 export interface Naming {
   /** The fallback name for a node that has never reported its own. */
   nameOf(endpoint: string): string
-  /**
-   * The computers' names by endpoint, if each computer runs one node behind a forwarded port. In that case only voters
-   * are listed.
-   */
+  /** Computer names by endpoint, if each computer runs one node behind a forwarded port. Only voters are then listed. */
   computers?(): Record<string, string> | undefined
 }
 
@@ -57,10 +54,7 @@ export class NodeBook {
     }
   }
 
-  /**
-   * Whether a node has returned or joined, or there has been an election and this user can only see the leader in the
-   * metrics.
-   */
+  /** Whether a node has returned or joined, or there was an election and this user can only see the leader in the metrics. */
   get isOutdated(): boolean {
     const listed = this.#members.map(({ memberId }) => memberId)
     const isNew = (status: MemberStatus) =>

@@ -1,10 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { ClusterFailure, type Connection } from '../model'
 
-/**
- * Whether the cluster has a quorum: `electing` after one missed answer, as during a leader election; `lost` after two
- * in a row.
- */
+/** The state is `electing` after one missed answer, as during a leader election, and `lost` after two in a row. */
 export type Quorum = 'there' | 'electing' | 'lost'
 
 const askEveryMs = 1_000

@@ -76,10 +76,7 @@ interface LogRecord {
   numbers: (bigint | undefined)[]
 }
 
-/**
- * A segment begins with a checksum record of this size, which is skipped. On Windows, a running node locks the segment's
- * first byte, so reading that byte fails.
- */
+/** A segment's leading checksum record is skipped, because on Windows a running node locks the first byte against reading. */
 const firstRecordBytes = 16
 const chunkBytes = 1024 * 1024
 /** Only the head of a record is read: length, type, checksum, and the leading numbers of its content. */

@@ -108,9 +108,6 @@ export async function removeStrays(local: LocalCluster, care: ClusterCare): Prom
 const uncounted = (local: LocalCluster, members: readonly EtcdMember[]) =>
   local.nodes.filter(node => !memberOf(node, members))
 
-/**
- * Match on name or address: a member has no name before its first start, and editing `cluster.json` can change a node's
- * address.
- */
+/** Match on name or address: a member has no name until it first starts, and its address can be edited in `cluster.json`. */
 const memberOf = (node: LocalNode, members: readonly EtcdMember[]) =>
   members.find(({ name, peerUrls }) => name === node.name || peerUrls.includes(node.peerUrl))

@@ -14,10 +14,7 @@ const deathsTooMany = 3
 /** The error that etcd prints if its log contains a newer version that had not reached its database when it was killed. */
 const olderThanData = /invalid downgrade/
 
-/**
- * Monitors a cluster's startup, which succeeds when there is a quorum, and fails when too many nodes keep crashing to
- * form one.
- */
+/** A cluster's startup succeeds when there is a quorum, and fails when too many nodes keep crashing to form one. */
 export interface StartWatch {
   observe(event: NodeEvent): void
   /**

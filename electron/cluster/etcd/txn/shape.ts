@@ -1,9 +1,6 @@
 import type { Op, Txn } from '../model'
 
-/**
- * Describes a transaction for the log when etcd rejects it as malformed: the number of compares and operations at each
- * level, without any keys or values.
- */
+/** Counts a malformed transaction's compares and operations at each level, for the log. It includes no keys or values. */
 export function shapeOf({ compare, success, failure = [] }: Txn): string {
   return `${compare.length} compares, then ${listShape(success)}, else ${listShape(failure)}`
 }

@@ -177,10 +177,7 @@ export function mirror(options: MirrorOptions): Mirror {
 const firstPauseMs = 50
 const longestPauseMs = 2_000
 
-/**
- * The delay before a retry. The first retry is immediate, then the delay doubles each time, with jitter so that a venue's
- * tills do not all reconnect together.
- */
+/** The first retry is immediate. The delay then doubles each time, with jitter so that tills do not reconnect together. */
 function pauseBeforeTry(tries: number): number {
   if (tries <= 0) return 0
   const longest = Math.min(longestPauseMs, firstPauseMs * 2 ** tries)

@@ -14,10 +14,7 @@ const wrongSecretsAtMost = 5
 export interface Invite {
   address: string
   keepsData: boolean
-  /**
-   * Whether the code is shown on screen. Such a code replaces the previous one, whereas several codes created by scripts
-   * can be valid at the same time.
-   */
+  /** A code shown on screen replaces the previous one, whereas several codes created by scripts can be valid at once. */
   isShown: boolean
 }
 

@@ -71,10 +71,7 @@ export function keepLinks(
     await memory.save().catch(() => {})
   }
 
-  /**
-   * If two processes have the same key, the newer one is the clone. After an ordinary restart, the older one no longer
-   * responds.
-   */
+  /** If two processes share a key, the newer one is the clone. After an ordinary restart, the older one no longer responds. */
   async function isClone(id: string, { runId, upMs }: AgentRun): Promise<boolean> {
     const startedAt = performance.now() - upMs
     if (id === identity.id) return startedAt > 0

@@ -20,10 +20,7 @@ export async function moveIn(folder: string, from: string, home: string): Promis
   await syncFolder(nodesFolder(folder))
 }
 
-/**
- * Takes over the first computer's node from its application. @throws LocalClusterFailure if the application is still
- * running the node
- */
+/** Takes over the first computer's node from its application. @throws LocalClusterFailure if that is still running it */
 export async function adopt(
   { dataDir, folder, memory, log }: NodeAgentDependencies,
   home: string,
@@ -35,10 +32,7 @@ export async function adopt(
   await memory.commit(() => ({ adopts: undefined }))
 }
 
-/**
- * Deletes this generation's former nodes. Nodes from other generations may hold sales that the venue is missing, so they
- * are moved aside instead.
- */
+/** Deletes this generation's former nodes. Those of other generations may hold missing sales, so they are moved aside. */
 export async function clearFormerNodes(
   { dataDir, folder, memory, log }: NodeAgentDependencies,
   home: string | undefined,

@@ -15,10 +15,7 @@ export function steering(
   { identity, memory, sight, log }: NodeAgentDependencies,
   node: OwnNode,
 ): () => Promise<void> {
-  /**
-   * The leadership term in which the roster was last compared with etcd. An earlier leader may have died in the middle of
-   * a step.
-   */
+  /** The leadership term in which the roster was last compared with etcd. An earlier leader may have died during a step. */
   let comparedIn: string | undefined
 
   async function publish(connection: Connection): Promise<void> {

@@ -21,10 +21,7 @@ export function stepOf({ steps }: Order, operationId: string | undefined): Order
 export const countedStepOf = (order: Order, operationId: string | undefined) =>
   operationId && isCancellingStep(order, operationId) ? undefined : stepOf(order, operationId)
 
-/**
- * The shift of a step, or of the sale if no step is given. A reservation counts as sold in the shift in which it is
- * collected.
- */
+/** The shift of `step`, or else of the sale. A reservation counts as sold in the shift in which it is collected. */
 export const shiftOf = (order: Order, step?: OrderStep): ShiftMark | undefined =>
   (step ?? order.steps?.findLast(({ action }) => isAction(action, 'sale')) ?? order).shift
 

@@ -5,10 +5,7 @@ import { lines } from './transfers'
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
 
-/**
- * The till whose devices took each payment. Kiosk customers pay at the host till's card terminal, and API clients use no
- * card terminal.
- */
+/** The till whose devices took each payment. Kiosks use the host till's card terminal, and API clients use none. */
 const takenAt = `
   SELECT shift, method, currency, day, happened_at, amount_minor, rounding_minor,
     CASE WHEN seller LIKE '${actorOf({ name: '%' }).username}' THEN terminal_id
@@ -105,9 +102,6 @@ export const bookQueries = {
     WHERE currency = $currency`,
 }
 
-/**
- * The currency for each day on which managers changed the total value of gift cards. An import that was undone straight
- * away is not a change.
- */
+/** The currency for each day on which managers changed the gift cards' total value. An import undone at once does not count. */
 export const giftsOwed =
   '(SELECT currency FROM issued_gifts GROUP BY currency, day HAVING sum(amount_minor) <> 0)'

@@ -51,10 +51,7 @@ const soldPlaces = `
     FROM tickets WHERE event_id = $eventId GROUP BY area_id, slot HAVING sum(quantity) > 0),
   sold_places AS (SELECT *, ${rangeOfDays} AS range FROM last_sales)`
 
-/**
- * `lost`: the extra places that an area loses to wheelchair spaces. A space that replaces two seats counts as one taken
- * place but uses up both.
- */
+/** `lost` counts an area's extra places lost to wheelchair spaces. A space that counts as one place may use up two seats. */
 export const lostToWheelchairs = `
   spots AS (SELECT event_id, area_id, slot, wheelchair_slot FROM areas JOIN replaced_seats USING (section_id)),
   taken AS (
@@ -70,10 +67,7 @@ export const lostToWheelchairs = `
     UNION SELECT event_id, area_id, wheelchair_slot, -1 FROM spots_in_use),
   lost_places AS (SELECT event_id, area_id, sum(lost) AS lost FROM lost_slots GROUP BY ALL)`
 
-/**
- * `unpriced`: the number of available places in each area of `events` that no ticket type covers. Requires
- * `lostToWheelchairs`.
- */
+/** `unpriced` counts the available places in each area of `events` that no ticket type covers. Needs `lostToWheelchairs`. */
 export const unpricedPlaces = (events: string) => `
   stretches AS MATERIALIZED (${unpricedOf(events)}),
   unpriced_places AS (

@@ -4,10 +4,7 @@ import { readAccess } from '../../../cluster/data-folder'
 import { followNodeAgent, type NodeAgent } from '../../../cluster/node-agent'
 import { statesOf } from '../../../terminal/states'
 
-/**
- * Runs `work` with the data folder's node agent, starting it if necessary. If the folder has no node agent, `work` runs
- * without one.
- */
+/** Runs `work` with the data folder's node agent, if it has one, starting the agent if necessary. */
 export async function withNodeAgent<T>(
   dataDir: string,
   work: (nodeAgent: NodeAgent | undefined) => Promise<T>,

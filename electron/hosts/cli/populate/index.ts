@@ -129,10 +129,7 @@ function mixedUp(error: KeyTaken): CommandFailure {
   )
 }
 
-/**
- * Returns the settings, and the progress of an earlier run with the same settings. If `to` is not given, a resumed run
- * takes it from the earlier run.
- */
+/** The settings, and the progress of an earlier run with the same ones. A resumed run defaults to the earlier run's `to`. */
 async function settingsOfRun(
   connection: Connection,
   said: Record<string, unknown>,

@@ -13,10 +13,7 @@ import type { Io } from '../command'
 import type { SelfTestTill } from './till'
 import { admin, priceMinor, reportedOrders, sellTicket, setUpVenue } from './venue'
 
-/**
- * Each step builds on the previous ones. It resolves to a description of its result, or throws an error that explains the
- * failure.
- */
+/** Each step builds on the previous ones. It resolves to a description of its result, or throws an explanatory error. */
 export type Steps = Record<string, () => Promise<string>>
 
 const askAgainMs = 100

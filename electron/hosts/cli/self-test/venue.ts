@@ -14,7 +14,7 @@ const daysFromNow = (days: number) => new Date(Date.now() + days * dayMs).toISOS
 export async function setUpVenue(page: TerminalClient): Promise<void> {
   await page.session.setUp({ operationId: newId(), name: 'Self-test', ...admin })
   const blank = { city: '', address: '', taxNumber: '', bankAccount: '', paperNote: '', accent: '' }
-  await page.settings.setHouse({ wanted: { ...blank, name: 'Self-test', currency: 'EUR', timeZone: 'UTC' } })
+  await page.settings.setVenue({ wanted: { ...blank, name: 'Self-test', currency: 'EUR', timeZone: 'UTC' } })
   const words = { name: 'Self-test', presenter: '', type: 'Test', location: 'Hall', description: '' }
   const times = { start: daysFromNow(1), doors: null, salesFrom: null, salesUntil: null }
   const prices = [{ priceType: 'adult', name: 'Adult', priceMinor }]

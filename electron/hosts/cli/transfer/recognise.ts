@@ -4,10 +4,7 @@ import { open } from '../../../platform/os/file-system'
 import type { Invocation } from '../command'
 import { tableIn } from './lists/import-list'
 
-/**
- * Detects a file's `--as` value from its content, or returns undefined if that is inconclusive. @throws CommandFailure if
- * the file cannot be read
- */
+/** Detects a file's `--as` value from its content, if possible. @throws CommandFailure if the file cannot be read */
 export async function kindOfFile(path: string, invocation: Invocation): Promise<string | undefined> {
   const file = await open(path).catch(() => undefined)
   const read = await file?.read(Buffer.alloc(tellingBytes), 0, tellingBytes, 0).catch(() => undefined)

@@ -4,10 +4,7 @@ import { startMenu } from './locations'
 
 const { dirname, join } = win32
 
-/**
- * Strips quotes, which would let the rest of the line run as a command. Paths cannot contain them, and PATH works the
- * same without them.
- */
+/** Strips quotes, which would let the rest of the line run as a command. Paths cannot contain them, and PATH needs none. */
 const quoted = (text: string) => `"${text.replaceAll('"', '').replaceAll('%', '%%')}"`
 /** A backslash before the closing quote, as in `E:\`, would escape it. */
 const argument = (word: string) => quoted(word.replace(/\\+$/, '$&$&'))

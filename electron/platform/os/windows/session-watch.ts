@@ -32,10 +32,7 @@ const setShutdownOrder = native(
 
 const endSession = 0x16
 const procedureIndex = -4
-/**
- * The highest shutdown level for applications, so that this process is notified before its children, such as etcd, are
- * killed.
- */
+/** The highest shutdown level for applications, so that this process is notified before children such as etcd are killed. */
 const firstToEnd = 0x3ff
 const endsWithinMs = 20_000
 

@@ -58,10 +58,7 @@ async function secureServer({ certificateFile, keyFile }: NonNullable<ServerSett
   return createSecureServer({ cert: await readFile(certificateFile), key: await readFile(keyFile) })
 }
 
-/**
- * If a site throws, only that connection is dropped and the till keeps selling. @returns a function that closes all
- * connections
- */
+/** If a site throws, only that connection is dropped. @returns a function that closes all connections */
 function serve(server: Server, sites: readonly Site[], log: Log): () => void {
   const sockets = new Set<Socket>()
   const pass = async (request: IncomingMessage, to: (site: Site | undefined) => unknown) => {

@@ -3,10 +3,7 @@ import type { Duplex } from 'node:stream'
 
 /** A site on the venue's server, such as the API. Each site does its own access control. */
 export interface Site {
-  /**
-   * Whether this site currently handles a path. The first matching site gets the request; if none matches, the response
-   * is 404.
-   */
+  /** The first site that currently serves a path gets the request. If none does, the response is 404. */
   serves(path: string): boolean
   request(request: IncomingMessage, response: ServerResponse): void | Promise<void>
   /** Handles a WebSocket upgrade request. The server destroys the socket when it stops. */

@@ -7,10 +7,7 @@ import { takenAt } from '../../selling'
 import { parsed } from './numbers'
 import { lostMoney, lostSteps, type OrderStates } from './records'
 
-/**
- * The origin that a recovery's posting is attributed to. Several steps share one posting, which uses the first step that
- * moved money.
- */
+/** The origin of a recovery's posting. Several steps share one posting, which uses the first step that moved money. */
 export function originOf(states: OrderStates): Posting['origin'] {
   const { before, after } = states
   const { payments, refunds } = lostMoney(states)

@@ -153,10 +153,7 @@ export async function openRecovery(
 const needsAdmin = (error: unknown): error is ClusterFailure =>
   (error instanceof ClusterFailure && error.reason === 'permission-denied') || needsMending(error)
 
-/**
- * Wraps a connection so that it rejects any transaction that writes a locked key. This way, no service can forget to
- * check a lock.
- */
+/** Rejects any transaction that writes a locked key, so that no service can forget to check a lock. */
 function withLocks(connection: Connection, replica: Replica): Connection {
   const txn: Connection['txn'] = async (sent, options) => {
     const locks = locksIn(replica.state)

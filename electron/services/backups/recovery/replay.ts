@@ -207,10 +207,7 @@ async function endBasketsOf({ connection }: ReplayOptions, change: JournalledCha
 
 const comparedSinglyUpTo = 50
 
-/**
- * Compares asserting that the keys are unchanged since they were read, after `revision`. A large set of keys is compared
- * as one range per kind.
- */
+/** Asserts that the keys are unchanged since they were read, after `revision`. Large sets are compared as one range per kind. */
 function asRead(
   writes: readonly JournalledWrite[],
   found: ReadonlyMap<string, KeyValue>,

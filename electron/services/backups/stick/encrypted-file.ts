@@ -9,10 +9,7 @@ import { writeWhole } from '../../../platform/files/write-whole'
 import { mkdir } from '../../../platform/os/file-system'
 import { requireReadable } from '../folder-answers'
 
-/*
- * Files use the age format (age-encryption.org) with the key as the passphrase, so they can be opened without this
- * application.
- */
+/* Files use the age format (age-encryption.org) with the key as the passphrase, so other programs can open them. */
 
 /** The key is long and random, so a higher work factor would only stall the counter. */
 const workFactor = 10

@@ -4,10 +4,7 @@ import { failureOf, result } from './codes'
 import type { Reply } from './command'
 import { field, numberIn, type ZvtFields } from './fields'
 
-/**
- * The order of the totals in an end of day. They follow two receipt numbers, and each has a one-byte count and a six-byte
- * amount.
- */
+/** The order of the end-of-day totals. They follow two receipt numbers, and each has a one-byte count and a six-byte amount. */
 const brands = ['girocard', 'JCB', 'Mastercard', 'American Express', 'Visa', 'Diners', 'other']
 /** Trace numbers have six digits and wrap around. */
 const lastTrace = 999_999

@@ -7,20 +7,14 @@ export interface Random {
   /** An integer in [0, limit). */
   below(limit: number): number
   pick<T>(list: readonly T[]): T
-  /**
-   * Picks an item of `list` with probability proportional to its weight. Weights must be non-negative, and at least one
-   * must be positive.
-   */
+  /** Picks an item with probability proportional to its weight. No weight may be negative, and at least one must be positive. */
   weighted<T>(list: readonly T[], weightOf: (item: T) => number): T
   /** A new array in random order. */
   shuffled<T>(list: Iterable<T>): T[]
   bytes(count: number): Uint8Array
 }
 
-/**
- * The generator is sfc32 (Chris Doty-Humphrey, PractRand), initialised from the SHA-256 of the seed so that similar seeds
- * give unrelated streams.
- */
+/** Uses sfc32 (Chris Doty-Humphrey, PractRand), seeded with a SHA-256 hash so that similar seeds give unrelated streams. */
 export function seededRandom(...seed: readonly (string | number)[]): Random {
   const start = Buffer.from(hash('sha256', JSON.stringify(seed), 'base64'), 'base64')
   let a = start.readInt32LE(0)

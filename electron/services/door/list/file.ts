@@ -15,7 +15,7 @@ const inLine = 200
 
 export async function readList(path: string, list: DoorList, log: Log): Promise<void> {
   for await (const { head, orders = [], entries = [] } of linesOf<DoorListLine>(path, log)) {
-    if (head) Object.assign(list, head).setHouse(head.house)
+    if (head) Object.assign(list, head).setVenue(head.house)
     for (const order of orders) list.takeOrder(order)
     for (const [key, entry] of entries) list.entries.set(key, entry)
   }

@@ -37,7 +37,7 @@ export class DoorList {
 
   constructor(private readonly clock: Clock) {}
 
-  setHouse(venue: DoorVenue): void {
+  setVenue(venue: DoorVenue): void {
     this.house = venue
     this.momentOf = businessDays(venue.timeZone, venue.dayStartsAt)
     this.isChanged = true
@@ -50,10 +50,7 @@ export class DoorList {
     this.isChanged = true
   }
 
-  /**
-   * Handles an order that is missing from the cluster. Only imported orders are ever removed; any other was lost in a
-   * restore and stays on the list.
-   */
+  /** Only imported orders are ever removed. Any other missing order was lost in a restore and stays on the list. */
   dropImported(orderId: string): void {
     if (this.orders.get(orderId)?.oldPapers) this.isChanged = this.orders.delete(orderId)
   }
@@ -110,10 +107,7 @@ export class DoorList {
     )
   }
 
-  /**
-   * The performances whose customers may be inside: those that a door is admitting to, and those cancelled or postponed
-   * today.
-   */
+  /** The performances whose customers may be inside: those a door is admitting to, and those cancelled or postponed today. */
   hosting(eventId: string | undefined): DoorPerformance[] {
     const calledOff = this.calledOff().filter(cancellation => !eventId || cancellation.eventId === eventId)
     return [...new Set([...this.admitting(eventId), ...calledOff])]
@@ -132,10 +126,7 @@ export class DoorList {
   nightOf = (performance: DoorPerformance, ticketType?: string): string =>
     this.hasLeftToday(performance) ? dayText(this.today()) : this.dayOf(performance, ticketType).day
 
-  /**
-   * The manual ticket that this order represents. After a double sale, the customer is represented by the order that
-   * gives them a place.
-   */
+  /** This order's manual ticket. After a double sale, the customer is represented by the order that gives them a place. */
   private blankOf(order: ListedOrder): ListedOrder['blank'] {
     const seats = (next: ListedOrder | undefined, manualTicket: ListedOrder['blank']) =>
       next?.tickets.some(({ eventId }) => eventId === manualTicket?.eventId)

@@ -4,10 +4,7 @@ import { put, unchanged } from '../../../cluster/etcd/txn'
 import type { Uses } from '../../../terminal/uses'
 import { distinct, entriesOf, listSetting, withEntries } from './entries'
 
-/**
- * The extra comparisons and writes that add these prices' types to the venue's list in the same transaction. The
- * counter's price keys come from that list.
- */
+/** Adds these prices' types to the venue's list in the same transaction. The counter's price keys come from that list. */
 export async function listedPrices(
   { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
   prices: readonly NewPrice[],

@@ -11,10 +11,7 @@ export interface ParsedDate {
   hasTime: boolean
 }
 
-/**
- * Which part comes first in a date with slashes. Inferred from the file's other dates or, with the `-first` suffix,
- * specified by the user.
- */
+/** Which part of a date with slashes comes first. It is inferred from other dates or, with `-first`, chosen by the user. */
 export type SlashOrder = 'day' | 'month' | 'either' | 'day-first' | 'month-first'
 
 const slashDatesIn = (json: string) => [...json.matchAll(/"\s*(\d\d?)\/(\d\d?)\/\d{4}[^"m]{0,24}"/gi)]

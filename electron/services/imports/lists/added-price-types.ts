@@ -8,10 +8,7 @@ const setting = listSetting('priceTypes')
 const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
   types.flatMap(({ prices }) => prices.map(price => price.priceType))
 
-/**
- * An imported programme may add price types to the venue's list. They are removed with the last imported performance that
- * uses them.
- */
+/** Price types that an imported programme adds to the venue's list are removed with the last imported performance using them. */
 export function openAddedPriceTypes(
   { connection, replica, clock }: ListImportDependencies,
   events: readonly ExistingRecord[],

@@ -17,10 +17,7 @@ const afterHead = /(?<=\p{L}) ?(\+|&| (with|accompan\w+|escorting|incl?\w*\.?|pl
 
 const negated = / (non|no|not( an?)?|without|nicht|kein\w*|ohne) \w+/g
 
-/**
- * Finds the venue's price type mentioned in a file's price name, including plurals and abbreviations. `Student
- * concession` matches the student type.
- */
+/** Finds the price type mentioned in a price name such as `Student concession`, including plurals and abbreviations. */
 export function listedPriceType(state: ReplicaState, said: string) {
   const listed = singlePriceTypes(state)
   const whole = ` ${folded(said)} `
@@ -42,10 +39,7 @@ export const newPriceType = (said: string) => ({ priceType: slugOf(said) || 'oth
 /** The venue's price type for comps, if it has one with a recognised name. */
 const compType = (state: ReplicaState) => listedPriceType(state, 'comp complimentary freikarte ehrenkarte')
 
-/**
- * Doors and exchanges rely on the price type. If none matches the name, falls back to the default type, or to a comp if
- * the ticket was free.
- */
+/** Doors and exchanges need a price type. If none matches the name, uses the default type, or a comp for a free ticket. */
 export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   const usual = termsOf(state, {})
   const whole = listedPriceType(state, said)
@@ -60,10 +54,7 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   return { priceType, priceName: name }
 }
 
-/**
- * Maps each price name in these rows to its price type, where the type has a different name or the performance does not
- * offer it.
- */
+/** Maps each price name to its price type, where the type has a different name or the performance does not offer it. */
 export function takenAs(state: ReplicaState, { kind, entries }: ImportEntries): Record<string, string> {
   const pairs = new Map<string, string>()
   for (const { otherPrices: others = [] } of kind === 'events' ? entries : [])

@@ -136,7 +136,7 @@ export function createImports(parts: ListImportDependencies): Imports {
       return {
         imports,
         shops: await shopImportsOf(connection),
-        house: { ...venueTermsOf(await caughtUp(parts)), hasOldTickets },
+        venue: { ...venueTermsOf(await caughtUp(parts)), hasOldTickets },
       }
     },
     bring,

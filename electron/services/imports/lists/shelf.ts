@@ -63,10 +63,7 @@ export interface ImportBatch {
 /** The operations needed to undo an import for one kind of record. */
 export interface ImportedRecords<Value extends ImportableRecord = ImportableRecord> {
   records: readonly ExistingRecord<Value>[]
-  /**
-   * Restores the record to `value`, or removes it if that is undefined. @returns the write, or the reason why the record
-   * must stay
-   */
+  /** Restores the record to `value`, or removes it if that is undefined. @returns the write, or why the record must stay */
   restore(held: ExistingRecord<Value>, value: Value | undefined): Promise<ImportWrite | WhyStays>
   /** Any further writes needed once all records are restored. */
   consequences?(): ImportWrite[] | Promise<ImportWrite[]>
@@ -156,10 +153,7 @@ export const made = <Value extends ImportableRecord>(
 export const markedAgain = <Value extends ImportableRecord>(value: Value, next: Value): Value =>
   isUntouched(value) ? { ...next, brought: { ...value.brought, mark: markOf(next) } } : next
 
-/**
- * A record keeps the history of only a few imports. Undoing an earlier import treats the record as changed since, and
- * leaves it in place.
- */
+/** A record remembers only a few imports. Undoing an earlier one treats the record as changed since, and leaves it alone. */
 function shortened(brought: ImportOrigin, left = 4): ImportOrigin {
   if (!brought.before) return brought
   if (left === 0) return { ...brought, mark: '', before: {} }

@@ -21,10 +21,7 @@ interface UndoImportRequest {
   earlier: readonly string[]
 }
 
-/**
- * Removes the records that an import created, and reverts its changes. If a transaction fails, call the returned function
- * again.
- */
+/** Removes an import's new records and reverts its changes. If a transaction fails, call the returned function again. */
 export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest) {
   const isOwn = ({ value }: ExistingRecord) => value.brought?.importId === importId
   const isChangedLater = ({ value }: ExistingRecord) => wasChangedAfter(value, importId)

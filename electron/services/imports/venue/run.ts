@@ -15,10 +15,7 @@ export interface Importer {
   by: Actor
 }
 
-/**
- * Runs one import's transactions in sequence. Each leaves the venue's data in a state that passes the audit, so a run can
- * safely crash at any point.
- */
+/** Runs an import's transactions in sequence. The data passes the audit after each, so a crash is safe at any point. */
 export interface VenueImportRun {
   readonly connection: Connection
   /** The user running the import, and the audit trail that records it. */

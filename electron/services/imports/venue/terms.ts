@@ -25,10 +25,7 @@ export async function readVenueState(connection: Connection, log: Log): Promise<
 
 const known = new WeakMap<ReplicaState, { revision: number; priceTypes: ListEntry[] }>()
 
-/**
- * The venue's single-person price types. Cached, because finding them scans all events and an import needs them for every
- * ticket.
- */
+/** Cached, because finding the single-person price types scans all events and an import needs them for every ticket. */
 export function singlePriceTypes(state: ReplicaState): readonly ListEntry[] {
   const last = known.get(state)
   if (last?.revision === state.revision) return last.priceTypes
@@ -51,10 +48,7 @@ export function termsOf(state: ReplicaState, given: Partial<Locale>): VenueImpor
   }
 }
 
-/**
- * Creates a venue if the cluster has none, and adds the file's static lists to the venue's. Undoing the import reverts
- * neither.
- */
+/** Creates a venue if there is none, and adds the file's static lists to the venue's. Undoing the import reverts neither. */
 export async function prepareVenue(
   connection: Connection,
   state: ReplicaState,

@@ -8,10 +8,7 @@ import { whereabouts } from './places'
 import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
-/**
- * The slip on top of an envelope's tickets. Scanning its code opens the order. It omits the order's note, because the
- * customer takes it home.
- */
+/** The slip on top of an envelope's tickets. Its code opens the order. It omits the note, as the customer takes it home. */
 export function headerPaper(order: Order, name: string | undefined, venue: DocumentVenue): GiftCardDocument {
   const { header, guestOf, alsoGoods } = catalogues[venue.language].pickUpsText
   const { named, methodWords, shortDate, timeOfDay } = wordingOf(venue)

@@ -12,10 +12,7 @@ export interface HiddenText {
 /** A font's character codes are one byte long and start at 1. */
 const lettersInFont = 255
 const codeOf = (n: number) => `<${((n % lettersInFont) + 1).toString(16).padStart(2, '0')}>`
-/**
- * In thousandths of the height. The space is narrower, because PDF readers would treat a full-width space between wide
- * letters as a column gap.
- */
+/** In thousandths of the height. The space is narrower, or PDF readers would take it for a column gap between wide letters. */
 const widthOf = (letter: string) => (letter === ' ' ? 250 : 500)
 const fontOf = (n: number) => `/Hidden${Math.floor(n / lettersInFont)}`
 

@@ -1,9 +1,6 @@
 import { directionOf, runsLeftwards } from './words'
 
-/**
- * One character per code point: `R` is right-to-left, `L` is left-to-right, `N` is a digit, and `.` may appear inside a
- * number.
- */
+/** One character per code point: `R` is right-to-left, `L` is left-to-right, `N` is a digit, and `.` may be in a number. */
 function kindsOf(letters: readonly string[]): string {
   let kinds = ''
   for (const letter of letters)

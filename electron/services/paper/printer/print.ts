@@ -3,10 +3,7 @@ import { askEveryMs, type PrinterStatusPoller } from './asking'
 import type { Conversation } from './conversation'
 import { PrinterFailure } from './line'
 
-/**
- * Why a job is waiting. `slow` means that the printer gives no reason and confirms nothing. Only system printers are
- * reported as `stopped` or `off`.
- */
+/** `slow` means that the printer gives no reason and confirms nothing. Only system printers can be `stopped` or `off`. */
 export type Delay = NonNullable<PrinterStatus['problem']> | 'slow' | 'stopped' | 'off'
 
 export interface PrintJob {

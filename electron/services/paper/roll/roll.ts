@@ -13,10 +13,7 @@ export interface RollStyle {
   invert?: boolean
 }
 
-/**
- * The printer's built-in characters: Windows-1252, the only code page with Western letters and `€` that nearly all
- * printers support.
- */
+/** Windows-1252 is the only built-in code page with Western letters and `€` that nearly all printers support. */
 const ownLetters = new Set('€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ')
 for (let code = 0x20; code < 0x7f; code++) ownLetters.add(String.fromCharCode(code))
 for (let code = 0xa1; code <= 0xff; code++) ownLetters.add(String.fromCharCode(code))

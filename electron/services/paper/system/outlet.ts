@@ -6,10 +6,7 @@ import { documentOf } from './document'
 import type { SystemPrinters } from './host'
 import { followQueue, piecesInJob } from './queue'
 
-/**
- * An installed printer that receives pages through its driver. A piece counts as printed when the system reports its job
- * as printed.
- */
+/** An installed printer that receives pages through its driver. A piece counts as printed when the system says so. */
 export function systemOutlet(
   { name, paper }: InstalledPrinter,
   { printers: host, log }: { printers?: SystemPrinters | undefined; log: Log },

@@ -36,10 +36,7 @@ export function watchArrivals(options: WatchArrivalsOptions): { close(): void } 
   return { close }
 }
 
-/**
- * Adopts a basket that the cluster has assigned to this terminal, with the time left on its lease. Call it in the
- * basket's turn.
- */
+/** Adopts a basket assigned to this terminal, with the time left on its lease. Call it in the basket's turn. */
 export async function adopt(
   options: {
     connection: Connection

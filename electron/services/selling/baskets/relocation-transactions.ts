@@ -35,10 +35,7 @@ export function relocationStep(from: LocatedBasket, to: StoredBasket, leaseId: s
   }
 }
 
-/**
- * Releases places from someone else's basket. The basket keeps its lease, and is deleted with its last place. On failure,
- * reads the basket.
- */
+/** Releases places from another's basket, which keeps its lease and is deleted when empty. On failure, reads the basket. */
 export function freeStep(from: LocatedBasket, kept: StoredBasket, freed: readonly Place[]): BasketStep {
   const owner: Op =
     kept.lines.length > 0

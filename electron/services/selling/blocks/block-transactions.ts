@@ -24,10 +24,7 @@ import type { AdministrativeStep } from '../../../terminal/audit-log'
 export type BlockClaim = Claim & { state: 'block' }
 export type Guarded = Omit<AdministrativeStep, 'entry'>
 
-/**
- * How many runs of slots are compared, in addition to the sequences and the areas. 2,000 claims then still fit in two
- * levels of nesting.
- */
+/** How many runs of slots are compared besides the sequences and areas. 2,000 claims then still fit in two nesting levels. */
 const comparedRuns = 90
 /** How many areas one step may touch. */
 export const areasAtOnce = 10

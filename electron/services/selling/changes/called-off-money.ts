@@ -63,10 +63,7 @@ export interface BankPayment {
   reference: string
 }
 
-/**
- * A refund due to a card is also recorded as a transfer, because it left the bank account without going through a card
- * terminal.
- */
+/** A refund due to a card is also recorded as a transfer, because it left the bank account without using a card terminal. */
 export const paidByBankPlan =
   (by: Seller, { lostIn, reference }: BankPayment): PlanStep =>
   (order, numbers) => {
@@ -97,10 +94,7 @@ export interface ShopRefund {
   reference: string
 }
 
-/**
- * Records a refund that a shop makes to the original payment method. @throws Refusal `ORDER_IS` unless it is due from
- * that shop
- */
+/** Records a shop's refund to the original payment method. @throws Refusal `ORDER_IS` unless it is due from that shop */
 export const paidByShopPlan =
   (by: Seller, { shop, refundId, reference }: ShopRefund): PlanStep =>
   (order, numbers) => {

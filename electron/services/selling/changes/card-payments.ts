@@ -175,10 +175,7 @@ export function payInsteadPlan(
   }
 }
 
-/**
- * Change that the cashier has not yet handed over is treated as tendered for the new cash payment, which then records all
- * the change.
- */
+/** Change not yet handed over is treated as tendered for the new cash payment, which then records all the change. */
 function withChangeUsed(payments: readonly Payment[], tenders: readonly CollectionTender[]) {
   const cash = tenders.findLast(tender => tender.method === 'cash')
   if (!cash) return { payments, tenders }

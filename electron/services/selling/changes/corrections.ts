@@ -14,10 +14,7 @@ interface Correction {
   correctWithinMs: number
 }
 
-/**
- * Corrects cash that was recorded as card, or vice versa. The amount is unchanged; the method is corrected on the payment
- * and on any refund due.
- */
+/** Corrects cash recorded as card, or vice versa, on the payment and on any refund due. The amount is unchanged. */
 export function correctPaymentPlan(
   step: Correction & { method: Extract<PaymentMethod, 'cash' | 'card'>; voidWithinMs: number },
 ): PlanStep {

@@ -33,10 +33,7 @@ export function depositPlan(
   }
 }
 
-/**
- * Turns an unpaid order's excess deposits into refunds due: all of them if the order is released, otherwise the amount
- * above its total.
- */
+/** Turns an unpaid order's deposits into refunds due: all of them if it is released, otherwise the amount above its total. */
 export async function withDepositsBack(
   connection: Connection,
   by: Seller,

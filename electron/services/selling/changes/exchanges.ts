@@ -151,10 +151,7 @@ export function swapPlan(
   }
 }
 
-/**
- * Returns `order` with its line `mine` moved to the place of `theirs`. The price paid is unchanged, and the ticket is
- * reissued.
- */
+/** Moves the line `mine` to the place of `theirs`. The price paid is unchanged, and the ticket is reissued. */
 function withPlaceOf(order: Order, mine: TicketLine, theirs: TicketLine): Order {
   const { areaId, slot, areaName, placeLabel, seatKind, door, viewNote } = theirs
   const seat = { areaId, slot, areaName, placeLabel, seatKind, door, viewNote }

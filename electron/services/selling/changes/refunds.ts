@@ -65,10 +65,7 @@ export const withReturned = (order: Order, back: readonly GoodsLine[], returnedI
     ? { ...order, goods: order.goods.map(line => (back.includes(line) ? { ...line, returnedIn } : line)) }
     : order
 
-/**
- * Refunds tickets for `amountMinor`, and goods at their price. Without `to`, each part is refunded to its original
- * payment method.
- */
+/** Refunds tickets for `amountMinor`, and goods at their price. Without `to`, each part goes to its original payment method. */
 export function refundPlan(
   connection: Connection,
   by: Seller,

@@ -62,10 +62,7 @@ function difference(before: ReadonlyMap<string, string>, after: ReadonlyMap<stri
   return ops
 }
 
-/**
- * Deduplicates the writes by key. If one order releases a place that another takes in the same transaction, only the new
- * owner's claim is written.
- */
+/** Deduplicates writes by key. If one order releases a place that another takes, only the new owner's claim is written. */
 export function merged(ops: readonly Op[]): Op[] {
   const written = new Set(ops.flatMap(op => (op.op === 'put' ? [op.key] : [])))
   return ops.filter(op => op.op !== 'delete' || !written.has(op.key))

@@ -26,10 +26,7 @@ export type SaleJournalLine =
   | { t: 'told'; ids: readonly string[] }
   | Summary
 
-/**
- * The state accumulated from all earlier lines, except for the most recent sales. It contains no orders, and therefore no
- * customer names.
- */
+/** The state from all earlier lines, except for the latest sales. It contains no orders, and therefore no customer names. */
 interface Summary {
   t: 'summary'
   ahead: string[]

@@ -122,10 +122,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   return comparing
 }
 
-/**
- * Records a lost sale or step and blocks its places. Another terminal that changed the order later may have a newer state
- * of it.
- */
+/** Records a lost sale or step and blocks its places. A terminal that changed the order later may have a newer state. */
 export async function listLost(
   { connection, replica }: Uses<'connection' | 'replica'>,
   lost: StoredLostSale,

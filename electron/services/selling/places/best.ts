@@ -100,10 +100,7 @@ interface AreaPart extends SeatedPart {
   area: Area
 }
 
-/**
- * An event's seated areas, each with a predicate for the seats that can be offered. Only the predicate needs the event to
- * be loaded.
- */
+/** An event's seated areas, each with a predicate for the seats on offer. Only the predicate needs the event to be loaded. */
 export function seatedParts(
   state: ReplicaState,
   inventory: EventInventory,

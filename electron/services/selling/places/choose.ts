@@ -214,10 +214,7 @@ function anySlots(
   return drawn.flatMap(slot => placeAt(state, inventory, { areaId: area.areaId, slot }) ?? [])
 }
 
-/**
- * In a half-sold area, it takes two random draws on average to find an available place. Only a fuller area needs a
- * complete scan.
- */
+/** In a half-sold area, finding an available place takes two random draws on average. Only a fuller area needs a full scan. */
 const throwsPerPlace = 8
 
 function draw(

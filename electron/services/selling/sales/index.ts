@@ -57,10 +57,7 @@ export function createSales(options: SalesOptions): SalesService {
     return receiptOf(order)
   }
 
-  /**
-   * Reads everything an order needs besides its tickets, and validates its payments. Called again if any of those keys
-   * changes.
-   */
+  /** Reads all that an order needs besides tickets, and validates its payments. Called again if any of those keys changes. */
   const besides = async (
     {
       orderId,

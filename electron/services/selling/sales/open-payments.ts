@@ -8,10 +8,7 @@ export interface OpenPayments {
   list(): Order[]
   /** Updates the list after this terminal carried out a step on the order. */
   note(order: Order): void
-  /**
-   * Finds the open payments from an earlier run. The terminal's sequences list the orders; the cluster has their current
-   * state.
-   */
+  /** Finds an earlier run's open payments. The terminal's sequences list the orders; the cluster has their current state. */
   find(): Promise<void>
   close(): void
 }

@@ -26,10 +26,7 @@ function withPartyCodesKept(
   return all
 }
 
-/**
- * When an imported reservation is split, each old barcode follows its ticket. Searching for the old order number finds
- * both parts.
- */
+/** When an imported reservation is split, each old barcode follows its ticket. The old order number finds both parts. */
 export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   { orderId, elsewhere }: Order,
   stays: Order,

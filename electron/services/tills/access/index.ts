@@ -42,10 +42,7 @@ export type TillAccessService = ReturnType<typeof createAccess>
 
 /** Manages which cluster this terminal uses, now and from its next start, and how it connects. */
 export function createAccess(options: {
-  /**
-   * How to reach the cluster in use. With no endpoints, this is the embedded cluster, which starts and stops with the
-   * terminal.
-   */
+  /** With no endpoints, the cluster in use is the embedded one, which starts and stops with the terminal. */
   inUse: NamespacedAccess
   dataDir: string
   ownNodeAgent(): NodeAgent | undefined
@@ -201,10 +198,7 @@ export function createAccess(options: {
       inUse = next
     },
 
-    /**
-     * Records that the cluster in use is now reached through a node agent, and switches over once `start` has started the
-     * agent.
-     */
+    /** Records that the cluster is now reached through a node agent, and switches over once `start` has started the agent. */
     async share<T>({ endpoints, namespace, keeper }: Joined, start: () => Promise<T>): Promise<T> {
       const next = { endpoints, namespace, keeper, hosts: undefined, credentials: undefined }
       await queue.execute(() => store.write(next, folder))

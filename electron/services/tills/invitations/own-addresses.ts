@@ -14,10 +14,7 @@ export function ownAddresses(): string[] {
 export const isOwnAddress = (address: string): boolean =>
   address.startsWith('127.') || ownAddresses().includes(address)
 
-/**
- * This computer's address on the same network as `other`. Falls back to its first address, or to loopback if there is no
- * network.
- */
+/** This computer's address on the network of `other`. Falls back to its first address, or to loopback without a network. */
 export function addressNear(other: string | undefined): string {
   const own = other?.startsWith('127.') ? [] : ownAddresses()
   const network = other?.replace(/\d+$/, '')

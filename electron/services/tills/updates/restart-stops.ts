@@ -1,9 +1,6 @@
 import type { Topology } from '#shared/computers/topology'
 
-/**
- * Which tills stop when this computer restarts. `majority` means all of them, but only because another of the three
- * voting nodes is down.
- */
+/** Which tills stop when this computer restarts. `majority` means all, but only because another of the three voters is down. */
 export function restartStops(
   runsNodes: boolean,
   topology: Topology | undefined,

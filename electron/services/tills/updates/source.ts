@@ -51,10 +51,7 @@ async function readList(source: string): Promise<{ text: string; from: string }>
   return { text, from: source }
 }
 
-/**
- * Each read from an unreachable share blocks one of Node's four file threads, which sales need. So reads of a folder
- * never overlap.
- */
+/** Reading an unreachable share blocks one of Node's four file threads, which sales need, so reads of a folder never overlap. */
 const readings = new Map<string, Promise<string>>()
 
 async function readInFolder(folder: string): Promise<string> {

@@ -4,10 +4,7 @@ import { type BenchPair, interleavedPairs } from '../measure'
 import { type SaleResult, saleResult } from './report'
 import { startTerminals, type TerminalsOptions, type ThroughputFigures } from './terminals'
 
-/**
- * How long each side of a pair runs under load. Sales still in flight at the end are not counted, so each client needs
- * time for many.
- */
+/** How long each side runs under load. Sales still in flight at the end do not count, so each client needs time for many. */
 const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
 /** Unmeasured load before the first pair: freshly loaded code takes three times as long. */
 const warmUpMs = 8_000

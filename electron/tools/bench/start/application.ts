@@ -50,10 +50,7 @@ async function end(child: ChildProcess): Promise<void> {
   await ended
 }
 
-/**
- * Starts the application in `dataDir`, opens the page in a new browser, signs in, opens the first event in the list, and
- * waits until its seats are shown.
- */
+/** Starts the application, signs in from a new browser, opens the first event, and waits until its seats are shown. */
 export async function startToCounter(dataDir: string, ...flags: string[]): Promise<StartupTimes> {
   const startedAt = performance.now()
   const application = await startApplication(dataDir, ...flags)

@@ -26,10 +26,7 @@ function elementIn([selector, text]: readonly [selector: string, text: string]) 
   return [...document.querySelectorAll(selector)].find(element => element.textContent.includes(text))
 }
 
-/**
- * Polls on every frame for the first element that matches `selector` and contains `text`. Playwright's locators slow to
- * two checks per second after a while.
- */
+/** Polls on every frame for the first match, because Playwright's locators slow to two checks per second after a while. */
 export async function shown(page: Page, selector: string, text: string): Promise<void> {
   await page.waitForFunction(elementIn, [selector, text] as const)
 }

@@ -2,10 +2,7 @@ import type { HistoryStep } from '../history'
 import { livePlaces } from './orders'
 import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
-/*
- * Checks that a voucher or gift card changes in the same revision as the orders that sell, spend or refund it, and by the
- * same amount.
- */
+/* A voucher or gift card must change in the same revision and by the same amount as the orders that sell, spend or refund it. */
 
 type CodeRecordValue = Record<string, unknown> | undefined
 type CodeBalances = Map<string, number>

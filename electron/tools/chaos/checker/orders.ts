@@ -15,10 +15,7 @@ const steps: Record<string, readonly string[]> = {
   void: ['void'],
 }
 
-/**
- * An order's places: its lines minus the refunded ones. A place that was returned and then bought again in an exchange
- * has two lines and one refund.
- */
+/** An order's lines minus the refunded ones. A place returned and bought again in an exchange has two lines and one refund. */
 export function livePlaces(value: Record<string, unknown> | undefined): string[] {
   if (!value || !withPlaces.has(String(value.status))) return []
   const refunds = Array.isArray(value.refunds) ? (value.refunds as { lines?: PlaceRef[] }[]) : []

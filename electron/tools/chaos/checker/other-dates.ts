@@ -19,10 +19,7 @@ export function postponementViolations(
   })
 }
 
-/**
- * Checks that, at the end, at most one order replaces the tickets that a step removed, and that every successful attempt
- * returned that order.
- */
+/** In the end, at most one order may replace the tickets that a step removed, and every successful attempt must return it. */
 export function rebookingViolations(
   attempts: readonly ChaosAttempt[],
   world: ChaosKeyspace,

@@ -6,10 +6,7 @@ export const edits = Object.entries(mutants).flatMap(([name, { edit }]) =>
   edit ? { ...edit, name, path: normalizePath(join(import.meta.dirname, '../../..', edit.file)) } : [],
 )
 
-/**
- * Compiles all mutated expressions into one bundle, each enabled by its name in `CAMPAIGN_MUTANT`, so that production
- * code needs no test hooks.
- */
+/** Bundles all mutants together, each enabled by its name in `CAMPAIGN_MUTANT`, so that production code needs no test hooks. */
 export const withEdits: Plugin = {
   name: 'mutants',
   enforce: 'pre',

@@ -8,10 +8,7 @@ export interface MutantContext {
   recovering: boolean
 }
 
-/**
- * A deliberately faulty engine. It is the real engine with a connection, start-up rule or expression changed to break one
- * design rule.
- */
+/** The real engine, with a connection, start-up rule or expression deliberately changed to break one design rule. */
 export interface Mutant {
   /** The rule that it breaks, as a sentence for `--mutant list`. */
   breaks: string

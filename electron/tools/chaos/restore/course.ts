@@ -58,10 +58,7 @@ async function switchOn(till: RestoreTestTill): Promise<void> {
 
 export const leftAlone = 'all tills but one killed'
 
-/**
- * The scenario for each kind of restore. It starts once the backup is old enough and ends after the tills have made more
- * sales.
- */
+/** Each kind of restore starts once the backup is old enough and ends after the tills have made more sales. */
 export const courses: Record<Restore, (stage: RestoreTestContext) => Promise<void>> = {
   async 'all tills on'(stage) {
     const { cluster, tills, shop, strike, until } = stage

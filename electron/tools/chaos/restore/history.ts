@@ -11,10 +11,7 @@ export interface Age {
   endedAt: number
 }
 
-/**
- * An API call that orders a ticket. Its `Idempotency-Key` is also the payment reference, so each order can be traced to
- * its call.
- */
+/** An API call that orders a ticket. Its `Idempotency-Key` is also the payment reference, which links the order to the call. */
 export interface ShopCall {
   idempotencyKey: string
   /** The ids of the orders returned when the call was repeated. */

@@ -5,10 +5,7 @@ import { keyIn } from '../../../services/mail'
 import { sharedNow } from '../../bench/clock'
 import type { ChaosMail } from './history'
 
-/**
- * Accepts all email on loopback and records which message each one is. Unlike the Exim server used in other tests, it
- * needs no installation.
- */
+/** Accepts and identifies all email on loopback. Unlike the Exim server used in other tests, it needs no installation. */
 export async function startMailSink() {
   const mails: ChaosMail[] = []
   const server = createServer(socket => {

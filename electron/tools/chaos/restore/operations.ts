@@ -9,10 +9,7 @@ import type { ChaosOperation } from '../till/operations/operation'
 import { aSale, hasSold } from '../till/operations/steps'
 import { manager } from '../till/window'
 
-/**
- * The minimum number of customers to keep. Erasures pick from this many of the oldest customers, because those are in the
- * backup.
- */
+/** The minimum number of customers to keep. Erasures pick from this many of the oldest, because those are in the backup. */
 export const fewCustomers = 3
 
 /** @throws Refusal if the reports are not ready, or if there is a concurrent sale for one of the performances */

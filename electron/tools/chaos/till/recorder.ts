@@ -6,10 +6,7 @@ import { refusalOf } from '../../../terminal/refusing'
 import { sharedNow } from '../../bench/clock'
 import type { AttemptOutcome, ChaosAttempt, Subject } from '../history'
 
-/*
- * A terminal's log of attempts, with one line when an attempt begins and one when it ends. Writes are unbuffered, so
- * killing the process loses nothing.
- */
+/* A terminal logs one line when an attempt begins and one when it ends. Writes are unbuffered, so a kill loses nothing. */
 
 type RecorderLine =
   | { t: 'begin'; id: string; operation: string; subject: Subject; at: number }

@@ -146,10 +146,7 @@ const tasks = {
     weather = next
   },
 
-  /**
-   * Stops the windows, which first settle and release anything still open. Also stops expiry, so that there are no
-   * further writes.
-   */
+  /** Stops the windows, which first settle and release anything still open. Also stops expiry, so that all writes cease. */
   async stop(): Promise<void> {
     working = false
     await Promise.all(work)

@@ -134,10 +134,7 @@ const fencing = (
     },
   })
 
-/**
- * A crash wipes the terminal's memory, including the message it was waiting on. The journal and the outcomes reported to
- * the cashier survive.
- */
+/** A crash wipes the terminal's memory, including the awaited message. The journal and outcomes shown to the cashier survive. */
 function crashed(state: SellingModelState, by: TerminalName): SellingModelState {
   const { waiting } = state.tills[by]
   return {

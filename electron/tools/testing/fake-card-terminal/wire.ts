@@ -1,10 +1,7 @@
 import { on } from 'node:events'
 import type { Socket } from 'node:net'
 
-/*
- * The card terminal's side of ZVT. Messages are written as hex strings, as in the specification. No code is shared with
- * the driver.
- */
+/* The card terminal's side of ZVT, sharing no code with the driver. Messages are hex strings, as in the specification. */
 
 export const digits = (value: number, bytes: number) => String(value).padStart(bytes * 2, '0')
 export const byte = (value: number) => value.toString(16).padStart(2, '0')

@@ -10,10 +10,7 @@ export type PrinterCommand =
   | { does: 'tell'; status: number }
   | { does: 'tell-when-printed' | 'tell-model' }
 
-/**
- * Detects the real-time commands DLE EOT and DLE DC4 as a printer does: on arrival and at any position, even inside image
- * data.
- */
+/** Detects DLE EOT and DLE DC4 as a printer does: on arrival and at any position, even inside image data. */
 export function createRealTimeDecoder(): { take(bytes: Uint8Array): PrinterCommand[] } {
   let last = ''
   return {

@@ -1,10 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 
-/**
- * The point at which the proxy stalls, once: when the till's data matches `says`, or the server's matches `answers`. The
- * matching bytes are not forwarded.
- */
+/** The proxy stalls once, when the till's data matches `says` or the server's matches `answers`. The match is not forwarded. */
 export interface Cut {
   says?: RegExp
   answers?: RegExp

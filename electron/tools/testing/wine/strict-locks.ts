@@ -36,10 +36,7 @@ function refuseLocked(file: File, [start, end] = wholeFile): void {
       throw Object.assign(new Error('EBUSY: resource busy or locked, read'), { code: 'EBUSY' })
 }
 
-/**
- * The byte range requested by the arguments of `read` or `readv`. Without a position, assume that the whole file is being
- * read.
- */
+/** The byte range requested from `read` or `readv`. Without a position, assume that the whole file is being read. */
 function rangeOf([target, second, length, position]: unknown[]): LockRange {
   const options = (ArrayBuffer.isView(target) ? second : target) as fs.ReadSyncOptions | undefined
   const start = Number((Array.isArray(target) ? second : (position ?? options?.position)) ?? -1)

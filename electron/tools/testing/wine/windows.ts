@@ -58,10 +58,7 @@ export class Windows {
     return this.node(win32.join(this.packageFolder, 'out', 'main', 'command.js'), ...args)
   }
 
-  /**
-   * Compiles one of the project's TypeScript files. @returns the command line that runs it with the packaged Node and
-   * libraries
-   */
+  /** Compiles a TypeScript file of the project. @returns the command line that runs it with the packaged Node and libraries */
   async script(source: string, ...args: string[]): Promise<string[]> {
     const folder = win32.join(this.packageFolder, 'scripts')
     return this.node(win32.join(folder, basename(await bundle(source, this.path(folder)))), ...args)

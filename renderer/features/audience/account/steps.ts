@@ -37,10 +37,7 @@ export const sendCode = ({ purpose, email }: CodePrompt, password?: string) =>
     ? boxOffice.sendAddressCode({ email, password })
     : boxOffice.sendPasswordCode({ email, language: useWindow.getState().language })
 
-/**
- * Requests a code and shows the field for it. The field also opens if it is too soon to send another code, because the
- * previous one is still valid.
- */
+/** Requests a code and shows its field, even if it is too soon to send another code, since the previous one is still valid. */
 export async function askForCode(asked: CodePrompt, password?: string): Promise<void> {
   const { guests } = useWindow.getState()
   const pause = await sendCode(asked, password).then(

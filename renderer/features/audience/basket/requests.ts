@@ -33,10 +33,7 @@ function kept(lines: Lines): PlaceSelection[] {
   })
 }
 
-/**
- * Requests standing places, or the best adjacent seats. `before` lists the price types of other seats to include in the
- * group.
- */
+/** Requests standing places, or the best adjacent seats. `before` lists the price types of other seats to include. */
 function found(type: Type, priceType: string, count: number, before: string[] = []): PlaceSelection {
   const of = { eventId: type.eventId, ticketType: type.type }
   if (type.sells.by === 'area') return { pick: 'any', ...of, priceType, count }

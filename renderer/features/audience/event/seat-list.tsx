@@ -16,10 +16,7 @@ function firstRow({ plan, board, lines }: KioskSale): number {
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
 }
 
-/**
- * A list alternative to the seating plan. The customer picks a section and row, and sees its available seats from left to
- * right.
- */
+/** An alternative to the seating plan. The customer picks a section and row, and sees its available seats from left to right. */
 export function SeatList({ sale, onSeat }: SeatsProps) {
   const { plan, board } = sale
   const [chosen, setChosen] = useState(() => firstRow(sale))

@@ -4,10 +4,7 @@ import { classes } from '../../../ui/classes'
 import { go, leave, showIn, tellFailure, useVisit, useWelcome, useWindow } from '../state/visit'
 import { text } from '../words'
 
-/**
- * The header, with the venue's name, the kiosk's three sections and a language switch. During payment or printing, only
- * the language switch is available.
- */
+/** The kiosk's header. During payment or printing, only the language switch is available. */
 export function Marquee() {
   const { venueName, prints, at } = useWelcome()
   const language = useWindow(state => state.language)

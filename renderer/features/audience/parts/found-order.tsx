@@ -6,10 +6,7 @@ import { useRefresh } from '../state/refresh'
 import { boxOffice } from '../state/visit'
 import { OwnOrder } from './own-order'
 
-/**
- * Shows the order for a code and keeps it up to date. Renders nothing if it is not found. @param known is shown until the
- * first response
- */
+/** Shows a live view of the order for a code, or nothing if it is not found. @param known is shown until the first response */
 export function FoundOrder({ code, known }: { code: string; known?: CustomerOrder }) {
   // Do not retry a refused code, because the till would treat that as guessing.
   const isRefused = useRef(false)

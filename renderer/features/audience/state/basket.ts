@@ -10,10 +10,7 @@ export const isChoosing = (): boolean => waiting > 0
 /** Resolves when all pending basket requests have been applied. */
 export const chosen = (): Promise<void> => last
 
-/**
- * Changes the basket. Requests are sent sequentially, each based on the result of the previous one, so that rapid touches
- * accumulate.
- */
+/** Changes the basket. Each request waits for the previous one and builds on its result, so that rapid touches accumulate. */
 export function choose(request: (lines: readonly CustomerTicket[]) => PlaceSelection[]): void {
   const { guests } = useWindow.getState()
   const isStillHere = () => useWindow.getState().guests === guests

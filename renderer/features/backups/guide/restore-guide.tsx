@@ -5,10 +5,7 @@ import { KeyStep } from './key-step'
 import { PreviewStep } from './preview-step'
 import { ProgressStep } from './progress-step'
 
-/**
- * Guides a restore from choosing a backup to the result. It fills the window, because the session may end and the till
- * may restart along the way.
- */
+/** The guide fills the window, because the session may end and the till may restart during a restore. */
 export function RestoreGuide({ folder, name, restoreId }: Guide) {
   if (restoreId !== undefined) return <ProgressStep folder={folder} restoreId={restoreId} />
   if (folder !== undefined && name?.endsWith(encryptedSuffix)) return <KeyStep folder={folder} name={name} />

@@ -15,10 +15,7 @@ import { Result } from './result'
 const begin = async () => void (await terminal.integrityCheck.begin({}))
 const cancel = async () => void (await terminal.integrityCheck.cancel({}))
 
-/**
- * Runs a one-click check that nothing was sold twice, lost or miscounted, and explains the result. The last result stays
- * visible.
- */
+/** Checks that nothing was sold twice, lost or miscounted, and explains the result. The last result stays visible. */
 export function IntegrityCheckPage() {
   const now = useIntegrityCheck()
   const beginning = useAction(begin)

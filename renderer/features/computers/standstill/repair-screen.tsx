@@ -19,10 +19,7 @@ const text = standstillText
 /** How long a manager's password keeps the till unlocked. */
 const unlockedMs = 15 * 60_000
 
-/**
- * The options for recovering from an outage. Fills the window, because the session may end and the till may stop during
- * the repair.
- */
+/** The options for recovering from an outage fill the window, because the session may end and the till may stop meanwhile. */
 export function RepairScreen() {
   const { topology, repair } = useComputers()
   const timeZone = useTimeZone()

@@ -14,10 +14,7 @@ interface MergeQuestionProps {
   onClose(): void
 }
 
-/**
- * Asks for confirmation before merging with a registered account. *Cancel* has the focus, so that a second Enter cannot
- * confirm by accident.
- */
+/** Confirms a merge with a registered account. *Cancel* has the focus, so that a second Enter cannot confirm by accident. */
 export function MergeQuestion({ double, question, onConfirm, onClose }: MergeQuestionProps) {
   const { what, next } = failureSentence(question)
   return (

@@ -188,10 +188,7 @@ interface PartyProps extends Props {
   /** The tickets covered by a scanned barcode. The rest of the party have their own printed tickets. */
   only?: readonly string[] | undefined
   onBack(): void
-  /**
-   * Called when the usher types anything other than the number of a person in this party. `begun` is the text typed
-   * before this key.
-   */
+  /** Called when the usher types anything but the number of a person in this party. `begun` is the text before this key. */
   onOther(begun: string): void
 }
 

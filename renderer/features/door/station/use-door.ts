@@ -56,10 +56,7 @@ export function useAnswers(eventId: string | undefined) {
   useEffect(() => {
     kept = { eventId, last }
   }, [eventId, last])
-  /**
-   * Scans that the till may already have admitted. A retry with the same id returns the original result instead of
-   * "already in".
-   */
+  /** Scans that may already have been admitted. A retry with the same id returns the original result, not "already in". */
   const unanswered = useRef(new Map<string, string>())
   const asked = useRef(0)
 

@@ -3,10 +3,7 @@ import { type Drawer, lastStint, type Shift, safe } from '#shared/drawers/shift'
 
 type DrawerContext = Pick<DrawersState, 'drawers' | 'today' | 'here' | 'currency' | 'provisional'>
 
-/**
- * `over`: its business day has ended. `provisional`: its count is queued until the cluster is reachable. `closed`: it has
- * no shift.
- */
+/** `over`: its business day has ended. `provisional`: its count is waiting for the cluster. `closed`: it has no shift. */
 export type DrawerStatus = Shift['state'] | 'over' | 'provisional' | 'closed'
 
 export function statusOf({ number, shift }: Drawer, { today, provisional }: DrawerContext): DrawerStatus {
@@ -51,10 +48,7 @@ export function newNumber({ drawers }: DrawerContext): number {
   return number
 }
 
-/**
- * The trays that can be put into this till, most likely first: the user's own, closed trays, a new tray, then other
- * users' trays.
- */
+/** The trays for this till, most likely first: the user's own, closed trays, a new tray, then other users' trays. */
 export function traysToPutIn(venue: DrawerContext, username: string | undefined): [Drawer, ...Drawer[]] {
   const paused = pausedShifts(venue).map(({ drawer }) => drawerAt(venue, drawer))
   const closed = venue.drawers.filter(({ number, shift }) => number !== safe && !shift)

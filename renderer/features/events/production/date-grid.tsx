@@ -23,10 +23,7 @@ interface DateGridProps {
   onChosen(keys: string[], isChosen: boolean): void
 }
 
-/**
- * Shows dates as a calendar, with a row for each week that has any. Clicking a weekday's name selects or deselects all
- * its dates.
- */
+/** A calendar with a row for each week that has dates. Clicking a weekday's name selects or deselects all its dates. */
 export function DateGrid({ label, dates, onChosen }: DateGridProps) {
   const weeks = groupedBy(dates, ({ local }) => daysAfter(local.slice(0, 10), -weekdayOf(local)))
   const on = (day: number, among: readonly GridDate[]) =>

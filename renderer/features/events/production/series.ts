@@ -31,10 +31,7 @@ export interface EventSeries {
   until: string
   /** The dates that were removed individually. */
   dropped: string[]
-  /**
-   * Each date goes on sale the same length of time before its start as the first date. Otherwise all dates go on sale
-   * together.
-   */
+  /** Each date goes on sale as long before its start as the first date does. Otherwise all dates go on sale together. */
   isRolling?: boolean
   /** The dates form a new production even though one with this name is already running. */
   isApart?: boolean
@@ -97,10 +94,7 @@ function exceptionOutside({ not }: DatePattern, beginning: string, end: string):
   })[0]
 }
 
-/**
- * The dates of a series in the venue's time zone, including dropped ones, or the reason there are none. Past times are
- * omitted.
- */
+/** A series' dates in the venue's time zone, including dropped ones but not past ones, or the reason there are none. */
 export function datesIn(
   series: EventSeries,
   nowMs: number,

@@ -25,10 +25,7 @@ const allCommands: EditorCommand[] = [
   { ...commands.remove, key: 'Backspace' },
 ]
 
-/**
- * A key's name as shown beside a button. Shift applies only to letters, because some keyboards need it for digits and
- * symbols.
- */
+/** A key's name on a button. Shift applies only to letters, because some keyboards need it for digits and symbols. */
 function nameOf(event: KeyboardEvent): string {
   const key = latinKey(event)
   const isLetter = /^\p{L}$/u.test(key)

@@ -15,10 +15,7 @@ export interface EditingState {
   stored: { plan: HallPlan; textId: string | undefined; isOwn: boolean } | undefined
   /** Why the last save or read failed. */
   failure: unknown
-  /**
-   * Set if an earlier window left a plan unsaved. That plan is restored, or is available through undo if a newer one has
-   * been saved since.
-   */
+  /** Set if an earlier window left a plan unsaved. It is restored, or is available through undo if a newer one was saved. */
   leftOver: 'shown' | 'under-undo' | undefined
 }
 

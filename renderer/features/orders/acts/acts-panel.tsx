@@ -48,10 +48,7 @@ const forChosen: ReadonlySet<ActName> = new Set(['refund', 'part', 'fewer', 'pri
 const isTyping = () =>
   document.activeElement?.matches('input:not([type=checkbox], [type=radio]), textarea') === true
 
-/**
- * In the forms for changing a reservation and for a postponement, digits continue to select tickets unless the form asks
- * for a PIN.
- */
+/** In the forms for changing a reservation and for a postponement, digits still select tickets unless a PIN is required. */
 const digitsChoose = (name: ActName) =>
   (name === 'give-up' || (forChosen.has(name) && name !== 'refund')) &&
   !document.querySelector('input[type=password]')

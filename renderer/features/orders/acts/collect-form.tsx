@@ -27,10 +27,7 @@ import { Sum } from './form'
 import { steps } from './steps'
 import { TakeMoney } from './take-money'
 
-/**
- * Takes payment for a reservation or an invoice, completing the sale. A customer collecting a reservation can also buy
- * merchandise.
- */
+/** Takes payment for a reservation or an invoice. A customer collecting a reservation can also buy merchandise. */
 export function CollectForm({ view, view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
   const mayBeLeft = !invoice && !isAllOver(view)

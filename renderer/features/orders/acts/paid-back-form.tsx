@@ -16,10 +16,7 @@ import { Parts } from './parts'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
-/**
- * Cancellation refunds have a separate action for the original payment method, so this form defaults to a different
- * method for them.
- */
+/** Cancellation refunds have a separate action for the original payment method, so here they default to a different one. */
 export const PaidBackForm = (props: ActFormProps) => (
   <MoneyBackForm {...props} wantsOtherWay={dueCalledOff(props.view.order).length > 0} />
 )

@@ -8,10 +8,7 @@ import { classes } from '../../../ui/classes'
 import { Money } from '../../../ui/money'
 import { ordersText } from '../../../ui/text/later'
 
-/**
- * The order's merchandise and gift cards. Items still in the order can be ticked for a refund, and are identified by
- * position.
- */
+/** The order's merchandise and gift cards. Remaining items can be ticked for a refund, and are identified by position. */
 export function GoodsCard(props: {
   order: Order
   chosen: readonly number[]

@@ -18,10 +18,7 @@ const onPaper = classes(
 /** The width of a wide chart for printing, in pixels. A4 has 668, so its text shrinks a little but stays readable. */
 const paperWidth = 800
 
-/**
- * Draws a chart that fills the available width and is `height` pixels high. Screen readers get its description, and its
- * table is on the report page.
- */
+/** Fills the available width. Screen readers get the chart's description, and its table is on the report page. */
 export function Chart({ data, height }: { data: ChartData; height: number }) {
   const box = useRef<HTMLDivElement>(null)
   const [chart, setChart] = useState<EChartsType>()

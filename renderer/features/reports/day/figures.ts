@@ -76,10 +76,7 @@ export const differencesOf = (closing: Closing, day: ReconciliationDay) =>
     }))
     .filter(({ minor }) => minor !== 0)
 
-/**
- * A till's card payments for the day. `machineMinor` is its card machine's total at the last count, plus its end-of-day
- * settlements.
- */
+/** A till's card payments for the day. `machineMinor` is its machine's total at the last count, plus end-of-day settlements. */
 export interface Cards {
   terminalId: string
   till: string

@@ -27,10 +27,7 @@ interface SafeProps {
   onMoved(): void
 }
 
-/**
- * Shows where the cash is at the end of the day, and offers a bank bag. A bag leaves the safe immediately, so it is not
- * offered for past days.
- */
+/** Shows where the day's cash is, and offers a bank bag. A bag leaves the safe at once, so it is not offered for past days. */
 export function SafeCard(props: SafeProps) {
   const { day } = props
   const { atEndMinor, nowMinor } = day.safe

@@ -20,10 +20,7 @@ export interface DayFieldProps {
 const text = reportsText.filter.refused
 const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
-/**
- * A field for a day no later than today. Invalid input leaves the page unchanged, and shows an error on Enter, on blur or
- * at the next action.
- */
+/** Accepts days up to today. Invalid input leaves the page unchanged, and shows an error on Enter, blur or the next action. */
 export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
   const { day: today } = useVenueMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()

@@ -3,10 +3,7 @@ import { runsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
 import { shareText } from '../rules/value-text'
 
-/**
- * The minimum gap between a row's share sold and the run's for the row to be highlighted, and the minimum number of
- * tickets for a comparison.
- */
+/** The minimum gap between a row's share sold and the run's for a highlight, and the minimum tickets for a comparison. */
 const leastGap = 0.15
 const leastTickets = 20
 /** Below this share sold, a few parties can determine which row leads. */

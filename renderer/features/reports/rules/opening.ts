@@ -1,9 +1,6 @@
 import { daysOf, plusDays, type ReportPeriod } from './days'
 
-/**
- * The last day with sales on or before the `usual` day, as a named period if possible. If there is none, falls back to
- * today if it has sales.
- */
+/** The last day with sales up to the `usual` day, as a named period if possible. Falls back to today if that has sales. */
 export function openingPeriod(
   usual: 'today' | 'yesterday',
   daysWithSales: readonly string[],

@@ -62,10 +62,7 @@ export function dealOf(
   return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])
 }
 
-/**
- * Finds a settlement with a guarantee that covers other dates of the selected productions. A run's guarantee must not be
- * paid twice.
- */
+/** Finds a settlement whose guarantee covers other dates of the selected productions, since it must not be paid twice. */
 export const guaranteedBeside = <Own extends Pick<Settlement, 'guaranteeMinor'>>(
   chosen: readonly string[],
   runs: readonly SettlementRun[],

@@ -195,10 +195,7 @@ function EmptyBasket() {
   )
 }
 
-/**
- * Season ticket and donation buttons, shown while the basket is empty. In a short window they appear only in the
- * merchandise list.
- */
+/** Season ticket and donation buttons for an empty basket. In a short window they appear only in the merchandise list. */
 function MoreToSell() {
   if (!useTerminal(state => state.welcome?.goods?.takesDonations)) return null
   return (

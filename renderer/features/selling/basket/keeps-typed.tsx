@@ -9,10 +9,7 @@ const leaving = [
   ...(['donation', 'goods', 'season', 'voucher', 'reprice', 'putAside', 'houseSeats'] as const),
 ]
 
-/**
- * Rendered by a form that has unsubmitted input. Blocks the keys and nearby buttons that would discard the input, and
- * shows a warning instead.
- */
+/** Blocks the keys and nearby buttons that would discard a form's unsubmitted input, and shows a warning instead. */
 export function KeepsTyped({ form }: { form: RefObject<HTMLElement | null> }) {
   const [isWarned, setWarned] = useState(false)
   const root = useOwnKeys(Object.fromEntries(leaving.map(does => [keyOf(does), () => setWarned(true)])))

@@ -6,10 +6,7 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool } from './basket-tool'
 import { KeepsTyped } from './keeps-typed'
 
-/**
- * A one-line form for typed or scanned input. Esc closes it; Enter submits it wherever the focus is. Rejected text stays
- * in the field for correction.
- */
+/** A one-line form for typing or scanning. Esc closes it, and Enter submits it wherever the focus is. Rejected text is kept. */
 export function LineForm(props: {
   label: string
   hint?: string

@@ -20,10 +20,7 @@ import { useLiveBoard } from './live-board'
 import { OfferChips } from './offer-chips'
 import { seatOffersOf } from './seat-offers'
 
-/**
- * An event with numbered seats: its zones, map and legend. This component does not read seat states, so a seat change
- * redraws only that seat and its counts.
- */
+/** This component does not read seat states, so a seat change redraws only that seat and its counts. */
 export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
   const { event, zones } = inventory
   const choice = useChoice(inventory)

@@ -9,10 +9,7 @@ interface BegunEventCandidate {
   left: number
 }
 
-/**
- * Whether a customer buying at `nowMs` is late. If the event has an end time (a festival, say), that is used instead of
- * the start.
- */
+/** Whether a customer buying at `nowMs` is late. An event's end time, if it has one, is used instead of its start. */
 export const hasBegun = (
   { start, end = start }: Pick<BegunEventCandidate, 'start' | 'end'>,
   nowMs: number,

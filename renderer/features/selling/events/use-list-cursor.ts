@@ -10,10 +10,7 @@ export interface ListCursor {
 
 const pageOfRows = 10
 
-/**
- * Arrow keys move the cursor from event to event, skipping headings; Enter chooses. The cursor starts at the suggested
- * event, else at the chosen one.
- */
+/** Arrow keys move between events, skipping headings; Enter chooses. The cursor starts at the suggested or else chosen event. */
 export function useListCursor(
   rows: readonly ListRow[],
   from: { chosenId: string | undefined; suggestedId: string | undefined },

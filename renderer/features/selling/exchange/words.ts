@@ -11,10 +11,7 @@ export function sumName({ totalMinor, ticketCount, exchange }: Bill): string {
   return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue
 }
 
-/**
- * The refund method and amount for the difference. The method is undefined if the order was paid in several ways, or
- * outside this system.
- */
+/** How the difference is refunded. The method is undefined if the order was paid in several ways, or outside this system. */
 export function wayBackOf({ totalMinor, currency = '' }: Bill) {
   const [first, second] = waysBack(exchangeNow()?.order ?? { payments: [], refunds: [] }, -totalMinor)
   const method = second || mustChooseWayBack() ? undefined : first?.to.method

@@ -29,10 +29,7 @@ interface HoldFormProps {
   onHold(terms: BlockTerms, isInRun: boolean): unknown
 }
 
-/**
- * The form for a hold's terms. Typing the hold type's letter and Enter is enough; Shift+Enter holds the seats for the
- * whole run.
- */
+/** Typing the hold type's letter and Enter is enough. Shift+Enter holds the seats for the whole run. */
 export function HoldForm({
   ref,
   rules,

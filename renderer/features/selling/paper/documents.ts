@@ -15,10 +15,7 @@ export type LastDocumentKind = Exclude<DocumentKind, 'refund' | 'sheets'>
 /** Whether a document is being generated. The tickets for a large group can take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
 
-/**
- * A sale's main document: its tickets or, while it is unpaid, the invoice or reservation receipt. Merchandise-only sales
- * have just a receipt.
- */
+/** A sale's tickets or, while it is unpaid, the invoice or reservation receipt. Merchandise-only sales have just a receipt. */
 export const documentOf = ({
   as,
   hasOnlyReceipt,

@@ -2,10 +2,7 @@ import { memo, useMemo } from 'react'
 import type { SeatPlan } from '../../../seat-plan/plan'
 import { counterText, mapText, named } from '../../../ui/text'
 
-/**
- * Jumps to a row by section and name. Visible only with keyboard focus. Lists one section's rows at a time, since a large
- * venue has thousands.
- */
+/** Visible only with keyboard focus. Lists one section's rows at a time, since a large venue has thousands. */
 export const RowPicker = memo(function RowPicker({
   plan,
   row,

@@ -22,10 +22,7 @@ export interface NamedSeats {
   hasBlocked: boolean
   /** Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats. */
   hold(): void
-  /**
-   * Holds the seats and opens the form that turns the basket into house seats. Defined only for managers, and only if the
-   * seats are available.
-   */
+  /** Holds the seats and opens the form that makes them house seats. Defined only for managers, and only for available seats. */
   holdForHouse: (() => void) | undefined
 }
 

@@ -1,10 +1,7 @@
 /** A party of this size or more is a class or a tour, whose adults should be spread out. */
 const partyFrom = 10
 
-/**
- * Orders a party's price types along the rows. In a large party each type is spread evenly, so that three teachers sit
- * among forty children.
- */
+/** Spreads each price type of a large party evenly along the rows, so that three teachers sit among forty children. */
 export function sharedOut(priceTypes: readonly string[]): string[] {
   if (priceTypes.length < partyFrom) return [...priceTypes]
   const counts = new Map<string, number>()

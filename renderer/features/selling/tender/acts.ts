@@ -10,10 +10,7 @@ import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
 
-/**
- * Whether the basket can be paid for now. Shows a notice if a price needs more tickets. A new till may first ask for its
- * last document numbers.
- */
+/** Shows a notice if a price needs more tickets. A new till may first ask for its last document numbers. */
 function canTender(): boolean {
   return (
     sellingNow().is === 'possible' &&
@@ -38,10 +35,7 @@ function splitsTypedCash(rest: Panel | 'card'): boolean {
   return did
 }
 
-/**
- * Pays the total by card: stores the order as pending, then starts the charge on the device. After a declined card,
- * retries the charge.
- */
+/** Stores the order as pending, then charges the total on the device. After a declined card, retries the charge. */
 export function payByCard(): void {
   const { sale } = useTill.getState()
   if (sale.step === 'device' && sale.is === 'declined') {

@@ -46,10 +46,7 @@ export function AtDriven({ card, amount, chargesItself = false, onWord, children
   )
 }
 
-/**
- * Asks the card terminal to charge the card. After a reload, the same call attaches to the running charge or returns its
- * outcome.
- */
+/** Charges the card on the terminal. After a reload, the same call attaches to the running charge or returns its outcome. */
 function useCharge(isWanted: boolean, { orderId, paymentId }: AskedCard, onWord: AtDrivenProps['onWord']) {
   const latest = useRef(onWord)
   latest.current = onWord

@@ -16,10 +16,7 @@ import type { TenderStore } from './tender-store'
 const text = tenderText.split
 const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
-/**
- * A split payment: adds cash, cards and gift cards until nothing is due. A single gift card is also handled as a split
- * with one part.
- */
+/** Adds cash, cards and gift cards until nothing is due. A single gift card is also handled as a split with one part. */
 export function SplitPanel(props: {
   useTender: TenderStore
   /** The label of the final button. Defaults to the label for selling. */

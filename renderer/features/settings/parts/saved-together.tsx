@@ -26,10 +26,7 @@ export function useCardsPage(): CardsPage {
   return page
 }
 
-/**
- * Gives a page's cards a single save button. A card that is invalid or rejected keeps its changes and stays listed in the
- * bar.
- */
+/** Gives a page's cards a single save button. An invalid or rejected card keeps its changes and stays listed in the bar. */
 export function SavedTogether({ children }: { children: ReactNode }) {
   const [cards, setCards] = useState<readonly ChangedCard[]>([])
   const [outcome, setOutcome] = useState('')

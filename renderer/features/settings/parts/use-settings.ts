@@ -5,7 +5,7 @@ import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'
 
 interface LoadedSettings {
-  house: VenueSettings | undefined
+  venue: VenueSettings | undefined
   selling: SellingSettings
 }
 
@@ -24,8 +24,8 @@ export function useSettings() {
   const [settings, setSettings] = useState<LoadedSettings>()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   const { state, run } = useAction(async () => {
-    const { house: venue, selling } = await terminal.settings.read()
-    setSettings({ house: venue, selling })
+    const { venue, selling } = await terminal.settings.read()
+    setSettings({ venue, selling })
   })
   // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again

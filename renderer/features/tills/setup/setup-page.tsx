@@ -85,7 +85,7 @@ function NextSteps() {
 function VenueStep() {
   const read = use(ReadSettings)
   if (!read?.settings) return read && <FailureCallout state={read.state} />
-  return <VenueOnce name={read.settings.house?.name} />
+  return <VenueOnce name={read.settings.venue?.name} />
 }
 
 /** Asks for the venue's details only if it had no name when the page opened. After that, they are edited in the settings. */

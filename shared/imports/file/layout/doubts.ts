@@ -9,10 +9,7 @@ import type { ImportQuestionId } from '../questions'
 import { type Reading, shortened } from '../reading'
 import { columnsOf, type Matched, withColumn } from './columns'
 
-/*
- * No list of headings can be complete, so an unread column may still suggest that a row is invalid. The import preview
- * then asks about it.
- */
+/* No list of headings is complete, so an unread column may suggest that a row is invalid. The import preview then asks. */
 
 interface AmbiguityRule {
   /** Words that cast doubt on a row, either in a cell or in the heading of a marked cell. */
@@ -83,10 +80,7 @@ const leftOut = 'left out'
 const ofTitle =
   /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|seats|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
 
-/**
- * Whether a row's only cell, such as `Used vouchers` or `Still to pay`, casts doubt on all rows below it. A name or a
- * code does not.
- */
+/** Whether a row's only cell, such as `Used vouchers`, casts doubt on all rows below it. A name or a code does not. */
 function isTitleAgainst(cell: string, { against, titles }: AmbiguityRule): boolean {
   const words = folded(cell)
   const left = (text: string) =>
@@ -151,10 +145,7 @@ export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Re
   }
 }
 
-/**
- * Asks what each such remark means, and adds the answers to the rows as an extra column. @param titles the titles of the
- * whole list
- */
+/** Asks what each such remark means, and adds the answers as an extra column. @param titles the titles of the whole list */
 export function withDoubtsSettled(
   kind: ImportKind,
   table: Matched,

@@ -7,10 +7,7 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 const worded = (parts: ReturnType<typeof partyIn>) =>
   parts.map(({ count, priceName }) => `${count} x ${priceName}`).join(', ')
 
-/**
- * A cell such as `2 x Adult, 1 x Programme` keeps its tickets, and its merchandise moves to the notes. Without tickets,
- * it is a merchandise row.
- */
+/** Moves the merchandise in `2 x Adult, 1 x Programme` to the notes. A cell without tickets makes a merchandise row. */
 export function withItemsApart(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'quantity', 'priceName')
   const found = table.rows.map(row => {

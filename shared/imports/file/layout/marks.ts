@@ -32,10 +32,7 @@ export function withTicksWorded(table: Matched): Matched {
   return { ...table, rows }
 }
 
-/**
- * Under `Redeemed`, `28.11` may be a date or an amount. It is certainly an amount only if the column has other amounts
- * and no dates.
- */
+/** Under `Redeemed`, `28.11` may be a date. It is certainly an amount only if the column has other amounts and no dates. */
 export function withDaysOfUse(table: Matched, reading: Reading): Matched {
   const mayBeDay = (cell = '') => /^\d\d?\.\d\d?$/.test(cell) && isDate(`${cell}.`)
   const doubts = columnsOf(table, 'spent').flatMap(n => {

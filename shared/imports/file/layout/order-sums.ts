@@ -26,10 +26,7 @@ export function rowsByOrder(table: Matched): Map<string | number, SheetLine[]> {
   return byNumber
 }
 
-/**
- * A list without prices may give an order's total in each of its rows, or in only one. The total is then split across its
- * tickets.
- */
+/** A list without prices may give an order's total in each of its rows or in only one. It is split across the tickets. */
 export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   const [[countAt = -1], [currencyAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'currency')]
   const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]

@@ -82,10 +82,7 @@ export function withEachApart(table: Matched): Matched {
   )
 }
 
-/**
- * Next to each ticket's price, a list may repeat the amount paid or outstanding for the whole order. That amount is then
- * split across the tickets.
- */
+/** A list may repeat the order's paid or outstanding amount beside each ticket's price. It is then split across the tickets. */
 export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const [priceAt = -1, countAt = -1, currencyAt = -1] = (['price', 'quantity', 'currency'] as const).map(
     field => columnsOf(table, field)[0],

@@ -45,10 +45,7 @@ export function withTitles(table: Matched, titles: readonly SheetLine[], { venue
   return withColumn({ ...table, rows }, 'event', (_, n) => said[n] ?? '')
 }
 
-/**
- * Splits `Gala (30 Apr 2027, 8pm)` or `30/04/2027 20:00 Gala` into a name and a date. A name in `shows`, such as `Black
- * Friday`, is never split.
- */
+/** Splits `Gala (30 Apr 2027, 8pm)` into a name and a date. A name in `shows`, such as `Black Friday`, is never split. */
 function apart(text: string, shows: readonly { name: string }[] = []): { name: string; date: string } {
   const words = text.split(' ')
   const bare = (part: string[]) => part.join(' ').replace(/^[\s([,:|–-]+|[\s)\],:|–-]+$/g, '')

@@ -89,10 +89,7 @@ export function filledDown(
   return { ...table, rows }
 }
 
-/**
- * A row that repeats its performance but has no order details may belong to the order above. If it has a barcode, it
- * usually does.
- */
+/** A row that repeats its performance without order details may belong to the order above. With a barcode, it usually does. */
 export function withOrdersContinued(table: Matched, reading: Reading): Matched {
   const [[orderAt = -1], [codeAt = -1]] = [columnsOf(table, 'order'), columnsOf(table, 'barcode')]
   const ofWhole = columnsOf(table, 'order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer)

@@ -104,10 +104,7 @@ export function preferWholePayment({ headings }: ColumnSamples, match: ColumnMap
     for (const n of parts) match[n] = ''
 }
 
-/**
- * Among several amounts, prefers the ticket amount. If there is a discount, tax or fee, prefers the total, because a
- * subtotal excludes them.
- */
+/** Prefers the ticket amount, or the total if there is a discount, tax or fee, because a subtotal excludes them. */
 export function preferTotal({ headings }: ColumnSamples, match: ColumnMapping): void {
   const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
   const isAdjusted =

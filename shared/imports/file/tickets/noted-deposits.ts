@@ -14,10 +14,7 @@ const ofOwed = /\b(owe[sd]|owing|to pay|outstanding|bal(ance)?|due(?! to)|short|
 export const notesDebt = (note: string): boolean =>
   notedSum.test(note) && ofOwed.test(note) && !/\b(paid|settled|refund\w*|bezahlt)\b/i.test(note)
 
-/**
- * Reads the amount paid towards an unpaid row from its note, if the manager agrees. The rows of an order may repeat the
- * same note.
- */
+/** Reads an unpaid row's deposit from its note, if the manager agrees. The rows of an order may repeat the same note. */
 export function notedDeposits(reading: Reading) {
   /** For each order's note, the amount owed that is still to be spread over its remaining rows. */
   const owed = new Map<string, number | undefined>()

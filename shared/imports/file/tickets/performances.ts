@@ -7,10 +7,7 @@ import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
-/**
- * The performance that rows in a file refer to. For a new performance, `is` stays unset until the first row shows which
- * plan it needs.
- */
+/** The performance that rows refer to. For a new one, `is` stays unset until the first row shows which plan it needs. */
 export interface Meant {
   is?: ImportEntry<'tickets'>['performance']
   name: string

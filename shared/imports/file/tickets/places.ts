@@ -14,10 +14,7 @@ const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|
 /** The areas offered by the first question about each text. */
 const askedFor = new WeakMap<Reading, Map<string, string>>()
 
-/**
- * A performance created by the import uses the first plan that contains its first seat. Otherwise it gets one standing
- * place per ticket.
- */
+/** A new performance uses the first plan that contains its first seat. Otherwise it gets one standing place per ticket. */
 export function plan(
   { venue }: Reading,
   meant: Meant,

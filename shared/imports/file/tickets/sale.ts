@@ -81,10 +81,7 @@ interface Finders {
   orderOf: ReturnType<typeof orderFinder>
 }
 
-/**
- * Reads the tickets in a row whose status is known. Fills in `sale` with the details that the import check needs if the
- * row is rejected.
- */
+/** Reads the tickets in a row whose status is known. Fills in `sale` for the import check in case the row is rejected. */
 export function saleReader(
   reading: Reading,
   rows: readonly TicketSaleRow[],

@@ -25,10 +25,7 @@ const fillers = /\b(rows?|seats?|no|nr|reihe|pl[aä]tze?|sitz|table|tisch)\b/g
 export const labelKey = (label: string): string =>
   (folded(label).replace(fillers, '').replaceAll(' ', '') || joined(label)).replace(/^0+(?=.)/, '')
 
-/**
- * Remarks that only describe a seat or its occupant. Any other remark, such as `odd` or `cancelled`, may change the row's
- * meaning.
- */
+/** Remarks that only describe a seat or its occupant. Others, such as `odd` or `cancelled`, may change the row's meaning. */
 const ofSeat =
   /^( |wheel ?chair|w ?c|access(ible)?|carer|companion|aisle|end|of|row|restricted|view|r ?v|seats?|space|front|back|left|right|centre|adults?|child(ren)?|conc(ession)?s?|comps?|rollstuhl|begleitung|gang)*$/
 
@@ -38,10 +35,7 @@ const onlyNear =
 
 const rangeAtMost = 100
 
-/**
- * The separator between seats in different rows. It follows `A1` or `A 1-3` and precedes a word that does not continue
- * that seat.
- */
+/** Separates seats in different rows. It follows `A1` or `A 1-3` and precedes a word that does not continue that seat. */
 const betweenRows =
   /(?<=(?:^|\P{L})\p{L}{1,2} ?\d+(?: ?[-–,&+/] ?\d+)*)(?: ?[,;+&/\n] ?| and | und )(?!(?:rows?|seats?|reihe|platz|sitz)\b)(?=\p{L}[\p{L} ]*\d)/iu
 

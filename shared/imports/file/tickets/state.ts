@@ -67,10 +67,7 @@ export const tellingStates = (row: Row<'tickets'>): string[] => [
 const harmless =
   /^( |l?ed|d|l?ation|ated|iert|ierung|o|and|und|in|full|fully|by|via|with|per|on|at|the|am|customer|guest|kunde|order|ticket|booking|payment|zahlung|online|offline|cash|bar|card|karte|che(ck|que)|bacs|bank|transfer|paypal|stripe|eventbrite|door|boxoffice)*$/
 
-/**
- * Returns undefined unless every word is recognised. `Paid £10`, `Reserved, paid` and `Refund declined` are more than a
- * simple status.
- */
+/** Undefined unless every word is recognised. `Paid £10`, `Reserved, paid` and `Refund declined` are not simple statuses. */
 export function stateIn(cell: string): ImportedSaleState | undefined {
   let rest = isQueried(cell)
     ? ''
@@ -177,10 +174,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   ].flatMap(state => state || [])
 }
 
-/**
- * Whether a row's tickets are paid. If columns disagree, cancelled wins over unpaid, and unpaid over paid. `worthOf`
- * returns the tickets' total price.
- */
+/** If columns disagree, cancelled wins over unpaid, and unpaid over paid. `worthOf` returns the tickets' total price. */
 export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): ImportedSaleState {
   const meaning = (about: string) => reading.askAbout('status', exampleOf(row), { about }).answer
   const { isCertain, unclear } = row.cancellation()

@@ -61,10 +61,7 @@ function discountsSaid(
   return [0, minor, minor * tickets]
 }
 
-/**
- * Whether the file's prices look like row totals: dividing them by the ticket count gives fewer distinct values, or gives
- * the price of a single ticket.
- */
+/** Prices look like row totals if dividing them by the ticket count gives fewer distinct values, or a single ticket's price. */
 function looksLikeTotals(rows: readonly TicketAmountRow[]): boolean {
   const [whole, divided, single, shares] = [
     new Set<number>(),
@@ -108,10 +105,7 @@ export function partyPricesOf(row: TicketAmountRow, currency: string): number[] 
   return prices.length > 0 && prices.every(price => price !== undefined) ? prices : undefined
 }
 
-/**
- * Works out the amount that the venue kept for a row. `total` covers all its tickets and `price` covers one, unless the
- * manager says otherwise.
- */
+/** The amount kept for a row. `total` covers all its tickets and `price` covers one, unless the manager says otherwise. */
 export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
   let areTotals: boolean | undefined
   const answers = new WeakMap<TicketAmountRow, string>()
@@ -239,10 +233,7 @@ export function paidOf(
   return part !== undefined && part >= 0 && part < minor ? part : undefined
 }
 
-/**
- * A party's total is split evenly between its tickets, excluding free ones. `names` holds the price names of the first
- * tickets.
- */
+/** A party's total is split evenly between its tickets, except free ones. `names` holds the first tickets' price names. */
 export function evenWeights(tickets: number, names: readonly string[]): number[] {
   const weights = Array.from({ length: tickets }, (_, n) => Number(!namesFreePrice(names[n] ?? '')))
   return weights.includes(1) ? weights : weights.map(() => 1)

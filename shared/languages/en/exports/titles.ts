@@ -7,10 +7,7 @@ const visitorsAbout =
 const takenAbout =
   'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
 
-/**
- * The title of each report. `about` explains what its amounts include and which day they are attributed to. A `sheet`
- * name has at most 27 characters.
- */
+/** `about` explains what a report's amounts include and which day they count on. A `sheet` name has at most 27 characters. */
 export const reportTitles = {
   overview: {
     sheet: 'Overview',

@@ -82,7 +82,7 @@ export const actsText = {
     'due-first': 'Pay the outstanding refund first.',
     'only-whole': 'The deposit is too large to split the order. Hand over all the tickets together.',
     over: 'The performance has ended.',
-    'not-plain': 'This order has been partly refunded. Refund the rest instead.',
+    'not-plain': 'Part of this order has been returned. Refund the rest instead.',
     exchanged: 'These tickets have been exchanged. Refund them instead.',
   },
   minutes: (n: number) => (isOne(n) ? 'one minute' : `${count(n)} minutes`),

@@ -24,7 +24,7 @@ it('gives an agency its allocation, imports its lists, shows what it owes, and w
   const quota = async () => (await staff.imports.quotas({})).quotas[0]
   const handed = csvOf(
     await staff.imports.handOutQuota({ agency }),
-    (await staff.imports.list({})).house,
+    (await staff.imports.list({})).venue,
     notInQuota,
   )
   const list = handed

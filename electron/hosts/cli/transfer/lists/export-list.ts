@@ -19,7 +19,7 @@ export const exportList = (kind: ListKind | 'everything'): TransferKind['export'
     if (extname(path).toLowerCase() !== ending) throw new CommandFailure(`FILE must end in ${ending}.`, 2)
     checkTarget(path)
     return withImports(invocation, async imports => {
-      const { house: venue } = await imports.list({})
+      const { venue } = await imports.list({})
       const all = await Promise.all(
         (kind === 'everything' ? kinds : [kind]).map(listKind =>
           imports.all(commandActor(), { kind: listKind }),

@@ -299,7 +299,7 @@ it('gives a wheelchair user a wheelchair space, and the carer the seat beside it
     namespace: venue.foyer.keys.namespace,
   })
   await publishPlan(till.halls, gridPlan({ rows: 2, seats: 4, change: seat => ({ ...marks[seat.seatId] }) }))
-  const { house: terms } = await venue.foyer.staff.imports.list({})
+  const { venue: terms } = await venue.foyer.staff.imports.list({})
   await venue.imported('p.csv', [
     'Event,Start,Location,Price',
     `gig,2099-01-01 20:00,${terms.layouts[0]?.hall},16`,

@@ -96,7 +96,7 @@ async function bring(
   { kind, name: fileName, table, flags, signal }: ListFile,
   imports?: Imports,
 ): Promise<Imported> {
-  const venue = { ...((await imports?.list({}))?.house ?? noVenue), ...flags.terms }
+  const venue = { ...((await imports?.list({}))?.venue ?? noVenue), ...flags.terms }
   const match = matchWith(flags, table, kind)
   const understood = understand(table, {
     kind,

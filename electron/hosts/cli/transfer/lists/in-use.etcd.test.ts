@@ -220,7 +220,7 @@ it('counts a customer whose list still shows the old date as having bought befor
   const { staff } = venue.foyer
   await venue.imported('p.csv', ['Event,Start,Capacity,Price', 'gig,2099-01-01 20:00,9,16'])
   const { eventId = '', start: seenStart = '' } =
-    (await staff.imports.list({})).house.performances.find(performance => performance.name === 'gig') ?? {}
+    (await staff.imports.list({})).venue.performances.find(performance => performance.name === 'gig') ?? {}
   const start = new Date(Date.parse(seenStart) + 7 * 86_400_000).toISOString()
   await staff.cancelling.postpone({ eventId, seenStart, start })
   const sold = [

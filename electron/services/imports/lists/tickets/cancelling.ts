@@ -11,10 +11,7 @@ type Matches = readonly (TicketMatch | undefined)[]
 
 const dayMs = 86_400_000
 
-/**
- * Derives a negative row's ticket count from its amount and the tickets in these orders, including any that the row has
- * already cancelled.
- */
+/** Derives a negative row's ticket count from its amount and these orders' tickets, including any it has already cancelled. */
 export function withRefundCounted(
   entry: CancellationEntry,
   eventId: string,

@@ -21,10 +21,7 @@ import { createSeating } from './seating'
 import { createTwinFinder } from './twins'
 import { zerosOf } from './zeros'
 
-/**
- * The state shared by the steps of one ticket import: the venue's records, the drafts, and the tickets matched by earlier
- * rows.
- */
+/** The steps of a ticket import share the venue's records, the drafts, and the tickets matched by earlier rows. */
 export type TicketImportContext = Awaited<ReturnType<typeof openDesk>>
 
 export async function openDesk(occasion: ListImportContext) {

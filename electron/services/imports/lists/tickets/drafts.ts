@@ -24,10 +24,7 @@ type PerformanceRef = { eventId: string; start: string }
 const ticketsInOrder = 40
 const dayMs = 86_400_000
 
-/**
- * Undoing an import may give standing tickets different places, so an order saves its previous lines whenever it saves
- * its previous tickets.
- */
+/** Undoing an import may give standing tickets different places, so an order saves its previous lines with its tickets. */
 function withPlacesRemembered(had: HeldOrder['value'], next: HeldOrder['value']): HeldOrder['value'] {
   const { brought } = next
   return brought?.before?.elsewhere && next !== had
@@ -151,10 +148,7 @@ export function createDrafts(
     return { fate: valid.length === 0 ? fateOfGone(known) : isPart ? 'came-in-part' : 'changed' }
   }
 
-  /**
-   * Sets a reservation's deposit from the file. Without an order number, uses the reservation of `buyer`. @returns
-   * whether the deposit changed
-   */
+  /** Without an order number, sets the deposit on the reservation of `buyer`. @returns whether the deposit changed */
   async function setDeposit(entry: DraftSaleEntry, buyer: string | undefined): Promise<boolean> {
     if (entry.state !== 'unpaid' || entry.agency) return false
     const { paidMinor } = entry.order

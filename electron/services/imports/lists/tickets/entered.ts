@@ -13,10 +13,7 @@ import { dayAt } from '../../../../terminal/venue-day'
 /** The key that `enteredTickets` uses for a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
 
-/**
- * The performance and place of each admitted ticket, by order. @param isAnyScan also include tickets whose scan an usher
- * has undone
- */
+/** Each admitted ticket's performance and place, by order. @param isAnyScan also include scans that an usher has undone */
 export async function enteredTickets(
   connection: Connection,
   { isAnyScan = false } = {},

@@ -16,10 +16,7 @@ function seatOf({ lines }: Order, ticket: OldTicket) {
   return { areaName, placeLabel, eventName, eventStart }
 }
 
-/**
- * A new state of an imported order, with the file's changes added to its history. Each ticket keeps its position in the
- * order.
- */
+/** An imported order's new state, with the file's changes added to its history. Each ticket keeps its position. */
 export function withChangeNoted(before: Order, after: Order, at: string): Order {
   const { elsewhere } = after
   const pairs = (elsewhere?.tickets ?? []).flatMap((now, n) =>

@@ -36,10 +36,7 @@ export async function ticketShelf(
   const { orders, places, drafts, lists } = desk
   const noteInList = listNoter(lists)
   let rows = noRows()
-  /**
-   * Set if this file should contain all of one seller's tickets, because it is an agency's final list or a later file
-   * from the previous system.
-   */
+  /** Set if the file should have all of a seller's tickets, as an agency's final list or the old system's later file does. */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
   return {

@@ -225,10 +225,7 @@ export function passCodesOn(tickets: OldTicket[], matched: WeakSet<OldTicket>): 
 
 const formerCodesAtMost = 5
 
-/**
- * A ticket's barcodes after applying those from the file. Replaced barcodes are kept so that a door can report them as
- * replaced.
- */
+/** A ticket's barcodes after applying the file's. Replaced barcodes are kept so that a door can report them as replaced. */
 export function codesAfter(
   old: OldTicket | undefined,
   said: Pick<TicketToMatch, 'code' | 'partyCode'>,
@@ -248,10 +245,7 @@ const isOtherName = (said: string | undefined, had: string | undefined) =>
 export const movesAway = (ticket: TicketToMatch | undefined, old: OldTicket): boolean =>
   (ticket?.areaId ?? old.areaId) !== old.areaId || (ticket?.slot ?? old.slot) !== old.slot
 
-/**
- * Whether a file's ticket differs from the venue's: it is new, reinstated, moved, scanned, or has a different price or
- * barcode.
- */
+/** Whether a file's ticket is new to the venue, reinstated, moved or scanned, or has a different price or barcode. */
 export function saysOtherwise(
   ticket: TicketToMatch,
   eventId: string,
@@ -280,9 +274,6 @@ export function saysOtherwise(
   )
 }
 
-/**
- * Whether a later list should still contain a ticket: it is valid, even if on a different place, or its agency still owes
- * the money for it.
- */
+/** Whether a later list should still contain a ticket: it is valid, even if moved, or its agency still owes money for it. */
 export const isStillCounted = (match: TicketMatch): boolean =>
   !wasRefunded(match) || (match.order.elsewhere.agency !== undefined && wasPaidBackHere(match))

@@ -4,18 +4,12 @@ import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import type { ImportedOrders, KnownOrder } from './orders'
 
-/**
- * Recognises rows from the venue's own export, for orders that the venue sold or changed itself. Imports never change
- * those orders.
- */
+/** Recognises exported rows for orders that the venue itself sold or changed. Imports never change those orders. */
 export function createOwnExport(orders: ImportedOrders) {
   const met = new WeakSet<TicketLine>()
   const exported = new WeakSet<KnownOrder>()
   return {
-    /**
-     * Whether the row has the number of such an order, and that order currently has these tickets. No later row can match
-     * them.
-     */
+    /** Whether the row has the number of such an order, which currently has these tickets. No later row can match them. */
     async isRowOf(
       { order: { number }, state, tickets }: ImportEntry<'tickets'>,
       eventId: string,

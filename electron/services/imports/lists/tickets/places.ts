@@ -122,10 +122,7 @@ export function openPlaces(
     return undefined
   }
 
-  /**
-   * Writes the claims that differ between two states of an order. If the order took a blocked place, the block is
-   * restored when the place is released.
-   */
+  /** Writes the claims that differ between two states of an order. A blocked place that it took is blocked again on release. */
   function moved(before: Order | undefined, after: Order | undefined): { ops: Op[]; guards: Compare[] } {
     const [had, has] = [before, after].map(order => (order ? claimsOf(order) : new Map<string, string>()))
     const [ops, guards]: [Op[], Compare[]] = [[], []]

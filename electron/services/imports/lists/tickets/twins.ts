@@ -6,10 +6,7 @@ import type { ImportedOrders, KnownOrder } from './orders'
 
 type TwinSaleEntry = ImportEntry<'tickets'>
 
-/**
- * Without order numbers, nothing shows that a booking has moved to another date. This finds the existing tickets that a
- * new row may replace.
- */
+/** Finds the tickets that a new row may replace, since without order numbers nothing shows that a booking has changed date. */
 export function createTwinFinder(
   { replica, clock }: ListImportDependencies,
   orders: ImportedOrders,
@@ -21,10 +18,7 @@ export function createTwinFinder(
       ofBuyers.set(own.buyer, [own])
   const eventOf = (eventId: string) => replica.state.inventories.get(eventId)?.event?.value
 
-  /**
-   * @returns the same number of that buyer's tickets for another upcoming date of the show, which the file does not list
-   * for that buyer
-   */
+  /** @returns as many of that buyer's tickets for another upcoming date of the show, which the file does not list for them */
   return function twinOf(
     entry: TwinSaleEntry,
     eventId: string,

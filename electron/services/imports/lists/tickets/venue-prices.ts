@@ -28,10 +28,7 @@ function venuePrices(
 
 const totalOf = (prices: TicketPrices) => sum(prices.map(price => price ?? Number.NaN))
 
-/**
- * Splits an order's total across a row's tickets, using their previous prices or the venue's prices if either set adds up
- * to that total.
- */
+/** Splits an order's total across a row's tickets, by their previous prices or the venue's if either set adds up to it. */
 function sharesOfOrder(
   state: ReplicaState,
   entry: SaleToPrice,

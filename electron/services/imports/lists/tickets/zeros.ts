@@ -3,10 +3,7 @@ import type { HeldOrder } from './orders'
 
 const bare = (text: string) => text.replace(/^0+(?=\d+$)/, '')
 
-/**
- * Spreadsheets drop leading zeros. This restores them in the barcodes and order number of a row that matches an earlier
- * import.
- */
+/** Spreadsheets drop leading zeros. This restores them in the barcodes and order number of a previously imported row. */
 export function zerosOf(
   records: readonly HeldOrder[],
 ): (entry: ImportEntry<'tickets'>) => ImportEntry<'tickets'> {

@@ -5,10 +5,7 @@ import { openIn, type RestoredValue } from './reading'
 /** A killed till may not have written the changes from this final interval to disk. */
 const journalLagMs = 1_000
 
-/**
- * The keys of emails that were delivered twice. Excludes emails recorded only by the offline till, because no other till
- * could know they had been sent.
- */
+/** The keys of emails delivered twice, except those recorded only by the offline till, which no other till could know about. */
 export function mailedTwice({
   mails,
   leftAloneAt,

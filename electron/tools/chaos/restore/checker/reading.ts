@@ -44,9 +44,6 @@ export function confirmedIn(age: Age, attempts: readonly ChaosAttempt[]): Histor
   return age.steps.filter(({ at }) => at < lastSaleAt)
 }
 
-/**
- * Whether a key holds the tills' own housekeeping data. Every other persistent key must be recovered, regardless of what
- * its kind declares.
- */
+/** Whether a key holds the tills' housekeeping data. Every other persistent key must be recovered, whatever its kind declares. */
 export const isUpkeep = (key: string): boolean =>
   /^(era|handed|recovered|stamp|terminal):|^config:erased$/.test(key)

@@ -20,10 +20,7 @@ export function gateViolations(age: Age): ChaosViolation[] {
     .map(step => violation('worked-in-recovery', step, keysOf(step)))
 }
 
-/**
- * Keys locked by a recovery round must not change until the conflict is resolved. A till may take a moment to see locks
- * added later.
- */
+/** Keys locked by a recovery round must not change until the conflict is resolved. Tills may see later locks with a delay. */
 export function lockViolations({ steps }: Age): ChaosViolation[] {
   const world: ChaosKeyspace = new Map()
   const violations: ChaosViolation[] = []

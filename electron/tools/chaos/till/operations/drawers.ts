@@ -49,10 +49,7 @@ const onShift = (
 
 const isSelling = ({ state, drawer }: Shift) => state === 'open' && drawer !== safe
 
-/**
- * Operations that open shifts, move and count cash, and close shifts. Cash payments need a shift, so a till without a
- * tray soon opens one.
- */
+/** Shift and cash operations. Cash payments need a shift, so a till without a tray soon opens one. */
 export const drawerOperations: readonly ChaosOperation[] = [
   {
     name: 'open a shift',

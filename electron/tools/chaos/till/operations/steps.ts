@@ -24,10 +24,7 @@ export async function ordersFrom(
   return kvs.map(kv => keyspace.order.read(kv)).filter(order => order.status !== 'abandoned')
 }
 
-/**
- * Picks an order, from any till, that was started just after one of this window's orders. This works because ids sort by
- * time.
- */
+/** Picks an order, from any till, that was started just after one of this window's. This works because ids sort by time. */
 export async function recentOrder(
   { terminal, sold, random }: ChaosWindow,
   isWanted: (order: Order) => boolean,

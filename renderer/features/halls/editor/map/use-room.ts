@@ -30,10 +30,7 @@ function roomFor(points: readonly Point[]): BoundingBox {
   ])
 }
 
-/**
- * The region that the editor fits into view. It stays fixed while it contains `points`, so that the plan does not jump on
- * every edit.
- */
+/** The region that is fitted into view. It stays fixed while it contains `points`, so the plan does not jump on every edit. */
 export function useRoom(points: readonly Point[]) {
   const fitted = roomFor(points)
   const [room, setRoom] = useState(fitted)

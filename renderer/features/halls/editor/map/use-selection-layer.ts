@@ -7,10 +7,7 @@ import type { Editor } from '../use-editor'
 import type { DragMap } from './drags'
 import { zoneDrawing } from './drawing'
 
-/**
- * Paints the selected seats on a separate canvas above the plan. Dragging only offsets that canvas, so the cost is the
- * same for one seat or thousands.
- */
+/** Paints the selected seats on a separate canvas. Dragging only offsets it, so thousands of seats cost no more than one. */
 export function useSelectionLayer(
   { drawn, seats }: Editor,
   picture: SeatMapModel | undefined,

@@ -13,10 +13,7 @@ const leastWidth = 36
 
 export const thePicture = selectionOf([], [pictureId])
 
-/**
- * Sets an image file as the plan's background, or reports why it cannot. `latest` returns the current editor once the
- * file has been read.
- */
+/** Sets an image as the plan's background, or reports why it cannot. `latest` returns the editor once the file has been read. */
 export async function layUnder(latest: () => Editor, file: File): Promise<void> {
   const dataUrl = file.size > fileBytesAtMost ? undefined : await scaledDown(file).catch(() => undefined)
   const { plan, drawn, edit, say } = latest()

@@ -20,10 +20,7 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const [isNew, setNew] = useState(false)
-  /**
-   * The search text at the time of an early Enter. That Enter is applied when the results arrive, unless the text has
-   * changed.
-   */
+  /** The search text at an early Enter. That Enter is applied when the results arrive, unless the text has changed. */
   const [enteredFor, setEnteredFor] = useState<string>()
   const { found, failure } = useCustomers(text)
   const input = useRef<HTMLInputElement>(null)

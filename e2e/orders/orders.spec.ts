@@ -46,7 +46,7 @@ test(
     await expect(orders.timeline).toContainText('Refunded')
     await expect(orders.timeline).toContainText('Aoife Sexton at T01')
     await expect(orders.act(/^Void/)).toBeDisabled()
-    await expect(orders.act(/^Void/)).toContainText('This order has been partly refunded.')
+    await expect(orders.act(/^Void/)).toContainText('Part of this order has been returned.')
     await expectAccessible(page)
     await page.close()
   },

@@ -16,7 +16,7 @@ export interface MonkeyTransition {
   now: MonkeySnapshot
   /** The presses between `before` and `now`. */
   presses: readonly MonkeyInput[]
-  /** The `Desk` state that the screen led the cashier to expect after these presses. Undefined if it cannot be predicted. */
+  /** The `CounterState` state that the screen led the cashier to expect after these presses. Undefined if it cannot be predicted. */
   promised: CounterState | undefined
   /** A node died recently, so the till may report cluster trouble. */
   isShaken: boolean

@@ -39,7 +39,7 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
 }
 
 /**
- * Predicts the `Desk` state after a press from the on-screen labels, or returns undefined if they imply nothing. `seen`
+ * Predicts the `CounterState` state after a press from the on-screen labels, or returns undefined if they imply nothing. `seen`
  * is the last snapshot of the screen, which a fast cashier relies on.
  */
 export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance): CounterState | undefined {

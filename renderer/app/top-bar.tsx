@@ -28,7 +28,7 @@ const UserMenu = loadedLater(
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
   const welcome = useTerminal(state => state.welcome)
   return (
-    <header className="grid h-12 shrink-0 grid-cols-[var(--list-width)_minmax(min-content,1fr)_minmax(0,var(--basket-width))] narrow:grid-cols-[auto_minmax(min-content,1fr)_minmax(0,max-content)] items-center border-line border-b bg-surface print:hidden">
+    <header className="grid h-12 shrink-0 grid-cols-[minmax(0,var(--list-width))_minmax(min-content,1fr)_minmax(min-content,var(--basket-width))] narrow:grid-cols-[auto_minmax(min-content,1fr)_minmax(0,max-content)] items-center border-line border-b bg-surface print:hidden">
       <p className="flex min-w-0 items-center gap-2.5 pl-4">
         <BrandMark />
         <span className="narrow:sr-only text-panel">{commonText.product}</span>
@@ -44,7 +44,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
               <ScreenLink key={screen.path} screen={screen} />
             ))}
         </nav>
-        <FindOrDo />
+        <SearchButton />
       </div>
       <div className="flex items-center justify-end gap-3 narrow:gap-1.5 pr-4">
         {user.role === 'admin' && <NewerVersion />}
@@ -64,18 +64,18 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
 }
 
 /** Opens the command palette. When space is tight, the label is hidden first and then the shortcut. */
-function FindOrDo() {
+function SearchButton() {
   return (
     <div className="@container flex min-w-8 grow justify-end">
       <button
         type="button"
         aria-keyshortcuts="Control+K"
-        title={appText.findOrDo}
+        title={appText.search}
         onClick={() => toggleOverlay('palette')}
         className="flex h-8 @min-[12rem]:w-60 min-w-8 max-w-full items-center justify-center gap-1.5 rounded-control border border-line-strong @min-[12rem]:px-2.5 px-1.75 text-ink-faint transition-colors hover:bg-hover"
       >
         <Search size={15} aria-hidden className="shrink-0" />
-        <span className="@max-[12rem]:sr-only grow truncate text-left text-label">{appText.findOrDo}</span>
+        <span className="@max-[12rem]:sr-only grow truncate text-left text-label">{appText.search}</span>
         <span className="flex @max-[5.75rem]:hidden gap-1">
           <Kbd>Ctrl</Kbd>
           <Kbd>K</Kbd>

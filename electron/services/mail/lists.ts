@@ -10,7 +10,7 @@ import { indexed, mailAbout, readMail } from './store'
 
 type MailListDependencies = Uses<'connection' | 'replica'>
 
-/** The maximum number of messages that the outbox lists for each `Shelf`. */
+/** The maximum number of messages that the outbox lists for each `MailFolder`. */
 const listedAtMost = 50
 
 export const newestFirst = async (

@@ -47,7 +47,7 @@ export function indexed({ key }: KeyValue): { key: string; about: string; dueMs:
   return { key: mailKey({ about, mailId }), about, dueMs: Date.parse(dueAt) }
 }
 
-/** The messages in one `Shelf` of the index, ordered by due time. */
+/** The messages in one `MailFolder` of the index, ordered by due time. */
 export async function* onShelf(connection: Connection, shelf: MailFolder) {
   for await (const { kvs } of connection.pages(keyspace.outbox.prefix(shelf), { pageSize: 50 }))
     yield* kvs.map(indexed)

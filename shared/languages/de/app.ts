@@ -20,7 +20,7 @@ export const appText: Catalogue['appText'] = {
     admin: 'Admin',
   },
   navigation: 'Bereiche',
-  findOrDo: 'Suchen…',
+  search: 'Suchen…',
   keySheet: {
     title: 'Tasten',
     close: 'Liste der Tasten schließen',

@@ -19,7 +19,7 @@ export const appText = {
     admin: 'Admin',
   },
   navigation: 'Screens',
-  findOrDo: 'Search…',
+  search: 'Search…',
   keySheet: {
     title: 'Keyboard shortcuts',
     close: 'Close keyboard shortcuts',
@@ -167,7 +167,7 @@ export const appText = {
       `Since ${since}. Completed sales are safe. Ask an admin to repair the data under Cluster → Maintenance.`,
   },
   refused: {
-    title: 'Sales have stopped: this till is not allowed to save',
+    title: 'Sales have stopped: this till is not allowed to save data',
     body: (since: string) =>
       `Since ${since}. Its account or certificate is no longer accepted. Ask an admin to fix this under Cluster → Cluster connection. Sales will then resume automatically.`,
   },

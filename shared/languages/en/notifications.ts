@@ -29,7 +29,7 @@ export const newsText = {
   paperOut: (till: string) => `The printer at till ${till} is out of paper.`,
   tillOffline: (till: string, when: string) => `Till ${till} has been offline since ${when}.`,
   shiftOpen: (drawer: number, day: string) =>
-    `The shift started on ${day} is still open on drawer ${drawer}.`,
+    `The shift that started on ${day} is still open on drawer ${drawer}.`,
   backupOld: (when: string) => `The last verified backup is from ${when}.`,
   noBackup: 'This venue has no verified backup.',
   /** Subjects that name a till. They must fit on one line on the Counter screen. */

@@ -4,7 +4,7 @@ import type { ApiAttempt } from '../../../services/api/calls'
 import type { Api } from '../../../services/api/service'
 import type { Services } from '../../capabilities'
 
-/** The caller. Only write calls have the `Attempt` fields. */
+/** The caller. Only write calls have the `ApiAttempt` fields. */
 export interface ApiCall extends ApiAttempt {
   key: ApiKey
 }

@@ -186,7 +186,7 @@ function done(
   return { ...after, handedBack: { ...state.handedBack, [matter.order]: back } }
 }
 
-/** Reports the outcome to the cashier, and closes the `Matter` in memory and in the journal. */
+/** Reports the outcome to the cashier, and closes the `ModelSubject` in memory and in the journal. */
 export function told(
   state: SellingModelState,
   by: TerminalName,

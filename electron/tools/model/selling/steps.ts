@@ -100,7 +100,7 @@ function stepsOfTheWorld(state: SellingModelState, add: AddSellingStep) {
   }
 }
 
-/** Settles a `Matter` with a tombstone or a fence. With that rule disabled, it trusts a plain read. */
+/** Settles a `ModelSubject` with a tombstone or a fence. With that rule disabled, it trusts a plain read. */
 function settling(
   state: SellingModelState,
   by: TerminalName,

@@ -13,7 +13,14 @@ export const cutOff = (page: Page) =>
     const scrolls = (each: Element | null): boolean =>
       each !== null &&
       ((getComputedStyle(each).overflowX === 'auto' && isTooWide(each)) || scrolls(each.parentElement))
-    const spills = (each: Element) =>
+    const topBar = [...(document.querySelector('header')?.querySelectorAll<HTMLElement>('a, button') ?? [])]
+    const overlapsNext = (each: HTMLElement) => {
+      const next = topBar.includes(each) ? topBar[topBar.indexOf(each) + 1] : undefined
+      const [left, right] = [each.getBoundingClientRect(), next?.getBoundingClientRect()]
+      return right !== undefined && right.top < left.bottom && right.left < left.right - 1
+    }
+    const spills = (each: HTMLElement) =>
+      overlapsNext(each) ||
       (isTooWide(each) && !hasEllipsis(each) && !hasBadge(each)) ||
       (each.getBoundingClientRect().right > innerWidth + 1 && !scrolls(each))
     const textsOf = (all: HTMLElement[]) => [...new Set(all.map(each => each.innerText.replace(/\s+/g, ' ')))]

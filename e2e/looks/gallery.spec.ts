@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test'
+import { expect, type Page, type ViewportSize } from '@playwright/test'
 import { catalogues } from '#shared/languages/all'
 import { pretended } from '#shared/languages/pretend'
 import { untranslated } from '../../electron/tools/testing/english-words'
@@ -46,6 +46,15 @@ const pictured = [
   'repair/take-over',
 ]
 
+const smallSizes = sizes.filter(({ width }) => width <= 1280)
+
+async function expectFits(page: Page, windowSizes: readonly ViewportSize[]): Promise<void> {
+  for (const size of windowSizes) {
+    await page.setViewportSize(size)
+    await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])
+  }
+}
+
 for (const { name, capability, shows } of states.filter(({ name }) => pictured.includes(name))) {
   test(`${name} looks as it was approved`, { tag: [journey.tag, `@of-${capability}`] }, async ({
     gallery: { page, open, errors },
@@ -66,6 +75,7 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
         expect(page).toHaveScreenshot(`${name.replace('/', '-')}-${colorScheme}.png`),
       ).toPass({ timeout: 45_000 })
     }
+    await expectFits(page, smallSizes)
   })
 }
 
@@ -83,11 +93,13 @@ for (const { name, shows } of states) {
       await open(name, 'de', shows(catalogues.de))
       if (withAxe) await expectAccessible(page, { isMain: inBothThemes.includes(name) })
       expect(await doubledKeys(page)).toEqual([])
-      for (const size of withAxe ? sizes : sizes.filter(({ width }) => width <= 1280)) {
-        await page.setViewportSize(size)
-        await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])
-      }
+      await expectFits(page, withAxe ? sizes : smallSizes)
       expect(untranslated(await textsOf(page))).toEqual([])
+      // Some English labels are longer than their translations.
+      if (soaking) {
+        await open(name, 'en', shows(catalogues.en))
+        await expectFits(page, smallSizes)
+      }
       expect(errors()).toEqual([])
     },
   )

@@ -77,18 +77,20 @@ export function StatusChip() {
     appText.chip.computers(holders.filter(({ answers }) => answers).length, isShort ? 3 : holders.length)
   const warning = isAdmin ? computers : appText.chip.tell
   const says = (isWarned && warning) || stateText(state)
+  // An admin has the most screens, which leave no room for good news in a narrow window.
+  const isHealthy = state.is === 'selling' && !isWarned
   const label = `${appText.chip.label}: ${says}${computers && says !== computers ? `, ${computers}` : ''}`
   return (
     <Popover.Root>
       <Popover.Trigger
         aria-label={isWarned ? `${label}. ${appText.nodes.warnings}` : label}
         className={classes(
-          'flex h-7 items-center gap-1.5 whitespace-nowrap rounded-full border px-2.5 text-meta font-[550] transition-colors',
+          'flex h-7 min-w-0 items-center gap-1.5 whitespace-nowrap rounded-full border px-2.5 text-meta font-[550] transition-colors',
           isWarned ? looks.stale.box : box,
         )}
       >
         {tone === 'danger' ? (
-          <TriangleAlert size={14} aria-hidden />
+          <TriangleAlert size={14} aria-hidden className="shrink-0" />
         ) : (
           <span className="flex gap-0.5">
             {nodes.map(node => (
@@ -97,7 +99,7 @@ export function StatusChip() {
             {nodes.length === 0 && <Dot tone={tone} />}
           </span>
         )}
-        {says}
+        <span className={classes('truncate', isAdmin && isHealthy && 'narrow:hidden')}>{says}</span>
         {isWarned && <CircleAlert size={14} aria-hidden className="narrow:hidden" />}
       </Popover.Trigger>
       <Popover.Portal>

@@ -27,17 +27,21 @@ const UserMenu = loadedLater(
 /** Shows the venue, the navigation, the cluster's state and the user. Its columns match the counter's. */
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
   const welcome = useTerminal(state => state.welcome)
+  // An admin has the most screens, so the product's name makes way for them.
+  const isAdmin = user.role === 'admin'
   return (
-    <header className="grid h-12 shrink-0 grid-cols-[minmax(0,var(--list-width))_minmax(min-content,1fr)_minmax(min-content,var(--basket-width))] narrow:grid-cols-[auto_minmax(min-content,1fr)_minmax(0,max-content)] items-center border-line border-b bg-surface print:hidden">
+    <header className="grid h-12 shrink-0 grid-cols-[minmax(0,var(--list-width))_minmax(min-content,1fr)_minmax(20rem,var(--basket-width))] narrow:grid-cols-[auto_minmax(min-content,1fr)_minmax(0,max-content)] items-center border-line border-b bg-surface print:hidden">
       <p className="flex min-w-0 items-center gap-2.5 pl-4">
         <BrandMark />
-        <span className="narrow:sr-only text-panel">{commonText.product}</span>
+        <span className={classes('narrow:sr-only text-panel', isAdmin && 'sr-only')}>
+          {commonText.product}
+        </span>
         <span className="narrow:hidden truncate text-ink-faint">
           {welcome?.venueName ?? commonText.productTail}
         </span>
       </p>
       <div className="flex items-center justify-between gap-3 narrow:gap-1.5 px-3 narrow:px-2">
-        <nav aria-label={appText.navigation} className="flex shrink-0">
+        <nav aria-label={appText.navigation} className="flex shrink-0 whitespace-nowrap">
           {screens
             .filter(({ isAside }) => !isAside)
             .map(screen => (
@@ -47,12 +51,12 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
         <SearchButton />
       </div>
       <div className="flex items-center justify-end gap-3 narrow:gap-1.5 pr-4">
-        {user.role === 'admin' && <NewerVersion />}
+        {isAdmin && <NewerVersion />}
         <StatusChip />
         {welcome && (
           <span
             title={appText.terminal}
-            className="flex h-8 items-center rounded-control bg-ink px-2.5 font-[650] text-surface tracking-[0.02em]"
+            className="flex h-8 shrink-0 items-center rounded-control bg-ink px-2.5 font-[650] text-surface tracking-[0.02em]"
           >
             {welcome.terminalId}
           </span>
